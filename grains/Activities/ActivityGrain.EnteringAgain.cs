@@ -42,7 +42,7 @@ internal sealed partial class ActivityGrain
         if (earlier.FirstOrDefault(it => it.State != RegistrationState.Cancelled) is { } there)
         {
             var who = (await registrants.Of(there.Id, cancellation))!;
-            return IsSame(who, sent) ? await Corrected(command, there, who, sent, cancellation) : Refused(ActivityRefusals.OtherName, there, who);
+            return IsSame(who, sent) ? await Corrected(command, there, who, sent, cancellation) : OtherName(there, who, sent);
         }
 
         if (sent.Again)
@@ -53,7 +53,7 @@ internal sealed partial class ActivityGrain
         if (earlier is [var cancelled, ..])
         {
             var who = (await registrants.Of(cancelled.Id, cancellation))!;
-            return IsSame(who, sent) ? View(Journal.Durable, cancelled, who) with { WasThere = true } : Refused(ActivityRefusals.OtherName, cancelled, who);
+            return IsSame(who, sent) ? View(Journal.Durable, cancelled, who) with { WasThere = true } : OtherName(cancelled, who, sent);
         }
 
         return (await registrants.Left(Id, person, cancellation)).MaxBy(it => seats.Find(it.Registration)?.Order) is not { } left
@@ -67,6 +67,15 @@ internal sealed partial class ActivityGrain
     /// </summary>
     private bool IsSame(Registrant who, NewRegistration sent) => registrants.IsNamed(who, sent.Details!.Name!)
         || (who.Sent is { } before && registrants.Sent(sent).IsReachedLike(before) && Contact.IsRespelled(who.Details!.Name!, sent.Details.Name!));
+
+    /// <summary>Refuses a row with another name. Somebody who only has a new surname is no sign that the ids of other rows have moved.</summary>
+    private Outcome<RegistrationView> OtherName(Registration there, Registrant who, NewRegistration sent)
+    {
+        var (refused, now) = (Refused(ActivityRefusals.OtherName, there, who), registrants.Sent(sent));
+        var isRenamed = who.Sent is { } before && Contact.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!)
+            && (now.IsReachedLike(before) || !now.HasContactToCompare(before));
+        return refused with { Value = refused.Value! with { HasOtherId = !isRenamed } };
+    }
 
     /// <summary>Corrects what the organisation changed since it last sent this participant.</summary>
     private async Task<Outcome<RegistrationView>> Corrected(

@@ -27,9 +27,9 @@ internal sealed partial class ActivityGrain
             .OrderBy(it => it.Order).Take(limit).Select(it => View(durable, it) with { Details = AsSent(own[it.Id]) }).ToImmutableArray();
     }
 
-    /// <summary>The name only if nobody has changed it since the partner sent it.</summary>
+    /// <summary>The details that nobody has changed since the partner sent them.</summary>
     private RegistrantDetails? AsSent(Registrant who) => who.Details is not { } it ? null
-        : new(who.Sent?.Name == registrants.NameOf(it.Name!) ? it.Name : null, null, null, null, it.ExternalId);
+        : who.Sent?.Unchanged(it, registrants.Sent(new(default, 1, null, null, null, it))) ?? new(null, null, null, null, it.ExternalId);
 
     /// <summary>The result of registering somebody by name. Organisers see the person's first registration, which has the seat.</summary>
     private async Task<Outcome<RegistrationView>> AsSeenBy(

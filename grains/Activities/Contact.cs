@@ -34,6 +34,9 @@ internal static class Contact
         };
     }
 
+    /// <summary>True if two names begin with the same word.</summary>
+    public static bool HasSameFirstName(string one, string other) => Fingerprint.Words(one).FirstOrDefault() == Fingerprint.Words(other).FirstOrDefault();
+
     /// <summary>An e-mail address in one form, however it was typed.</summary>
     public static string Address(string email) => email.Trim().ToLowerInvariant();
 

@@ -46,6 +46,20 @@ internal sealed record SentParticipant(
     public bool IsReachedLike(SentParticipant other) =>
         (Email != Nothing && Email == other.Email) || (Phone != Nothing && Phone == other.Phone);
 
+    /// <summary>True if both have an e-mail address, or both a telephone number.</summary>
+    public bool HasContactToCompare(SentParticipant other) => (Email != Nothing && other.Email != Nothing) || (Phone != Nothing && other.Phone != Nothing);
+
+    /// <summary>Those of the current details that are still as they were sent.</summary>
+    /// <param name="details">The current details.</param>
+    /// <param name="now">Their digests.</param>
+    public RegistrantDetails Unchanged(RegistrantDetails details, SentParticipant now) => new(
+        Name == now.Name ? details.Name : null, Email == now.Email ? details.Email : null, Phone == now.Phone ? details.Phone : null,
+        Note == now.Note ? details.Note : null, details.ExternalId)
+    {
+        Answers = details.Answers is not { } it ? null
+            : new(Food == now.Food ? it.Food : null, Overnight == now.Overnight ? it.Overnight : null, Transport == now.Transport ? it.Transport : null),
+    };
+
     /// <summary>The same for names that differ only in capital letters, spaces and hyphens.</summary>
     public static string NameOf(string name, Func<string, string> digest) => digest($"sent name\n{Fingerprint.Normal(name)}")[..Digits];
 

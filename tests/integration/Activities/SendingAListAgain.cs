@@ -261,6 +261,42 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal(["a@example.org", "b@example.org"], now.Select(it => it.GetProperty("email").GetString()));
     }
 
+    [Theory]
+    [InlineData("Kari Lund", "kari@example.org", "kari@example.org", 200)]
+    [InlineData("Kari Lund", null, null, 200)]
+    [InlineData("Kari Lund", "kari@example.org", "lund@example.org", 409)]
+    [InlineData("Per Berg", "berg@example.org", "berg@example.org", 409)]
+    public async Task corrects_the_rows_below_somebody_who_only_has_a_new_surname(string name, string? emailBefore, string? email, int below)
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        static object Person(string externalId, string name, string? email) => new { mode = "physical", name, email, externalId };
+        var first = await Send(editor, there, Person("1", "Kari Berg", emailBefore), Person("2", "Ola Olsen", "a@example.org"));
+        object[] rows = [Person("1", name, email), Person("2", "Ola Olsen", "b@example.org")];
+
+        Assert.Equal([409, below], Statuses(await Send(editor, there, rows)));
+        (await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { name })).IsStatus(200);
+        Assert.Equal([200, 200], Statuses(await Send(editor, there, rows)));
+    }
+
+    [Fact]
+    public async Task shows_a_partner_what_it_sent_as_long_as_nobody_changes_it()
+    {
+        var partner = await gateway.Member();
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.KeyFor(partner, "editor");
+        var sent = await Send(
+            municipality, there, new { mode = "physical", name = "Anne", email = "a@example.org", phone = "22 33 44 55", note = "Tolk", externalId = "1" });
+        var place = $"{there}/registrations/{Of(sent[0], "id")}";
+        var read = await municipality.Get(place);
+        Assert.Equal(("a@example.org", "22 33 44 55", "Tolk"), (read.Text("email"), read.Text("phone"), read.Text("note")));
+
+        (await editor.Patch(place, new { email = "privat@example.org", note = "Epilepsi", food = "Uten gluten" })).IsStatus(200);
+
+        var listed = Assert.Single((await municipality.Get($"{there}/registrations")).Items);
+        Assert.Equal("22 33 44 55", listed.GetProperty("phone").GetString());
+        Assert.DoesNotContain(listed.EnumerateObject(), it => it.Name is "email" or "note" or "food");
+    }
+
     [Fact]
     public async Task says_what_a_key_that_only_reads_lacks()
     {
