@@ -64,6 +64,10 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsQuiet { get; init; }
 
+    /// <summary>How often its announcement was withdrawn because it became unlisted. A withdrawn update never returns, so each time needs a new one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int TimesUnlisted { get; init; }
+
     /// <summary>The head count; null if nobody counted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public HeadCount? Counted { get; init; }
@@ -154,8 +158,11 @@ internal sealed partial record Activity
             Phase = ActivityPhase.Proposed, Owner = it.Owner, Facts = it.Facts, Format = it.Format, Rules = it.Rules, SharesUntil = it.Seats.SharesUntil,
             Seats = Seats.None.Planned(it.Seats.Physical, it.Seats.Digital), Created = it.At, Changed = it.At, Revision = 1,
         },
-        ActivityChanged it =>
-            (Revised(it.At) with { Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence }).Announced(it.At),
+        ActivityChanged it => (Revised(it.At) with
+        {
+            Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
+            TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
+        }).Announced(it.At),
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
         OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
         OrganiserDeclined it => Answered(it.Centre, ConsentState.Declined),

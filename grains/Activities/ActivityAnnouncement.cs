@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Exports.Markup;
 using NetworkBackend.Shared.Exports.Passages;
@@ -9,9 +10,12 @@ namespace NetworkBackend.Activities;
 /// <summary>The text of the joint update that announces an activity, in the activity's language.</summary>
 internal static partial class ActivityAnnouncement
 {
-    /// <summary>The id of the activity's only announcement.</summary>
-    public static UpdateId IdFor(ActivityId id) =>
-        new($"upd-{Digest.Of($"announcement of {id}", 20)}");
+    /// <summary>The id of the activity's announcement, after it was unlisted a number of times.</summary>
+    public static UpdateId IdFor(ActivityId id, int timesUnlisted = 0) =>
+        new($"upd-{Digest.Of($"announcement of {id}", 20)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}");
+
+    /// <summary>True if the update is one of the activity's announcements.</summary>
+    public static bool IsOf(ActivityId id, UpdateId update) => update.Value.StartsWith(IdFor(id).Value, StringComparison.Ordinal);
 
     /// <param name="of">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>

@@ -21,17 +21,18 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     /// </summary>
     public async Task BringInLine(ActivityId id, string stream, Activity of, long version, AnnounceActivity announcement)
     {
-        var update = grains.Update(ActivityAnnouncement.IdFor(id));
+        // All of them: the activity can have been unlisted and listed again since the last delivery.
+        foreach (var earlier in Enumerable.Range(0, of.TimesUnlisted).Select(it => ActivityAnnouncement.IdFor(id, it)))
+        {
+            await Withdraw(id, of, grains.Update(earlier), Step($"hide-{earlier}"));
+        }
+
         if (!of.IsListed)
         {
-            if ((await update.Get(Caller.System, CancellationToken.None)).Succeeded)
-            {
-                Check(id, await update.Withdraw(Step("hide"), new AnnouncementWords(of.Facts!.Profile.Language).IsUnlisted, CancellationToken.None));
-            }
-
             return;
         }
 
+        var update = grains.Update(ActivityAnnouncement.IdFor(id, of.TimesUnlisted));
         if (await Draft(id, stream, of, update) is not { State: not UpdateState.Withdrawn } there)
         {
             LeftAlone(id);
@@ -61,7 +62,18 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
 
         Check(id, await update.Publish(Step("publish"), CancellationToken.None));
 
-        Command Step(string step) => new(Caller.System, $"{id}:announce@{version}:{step}", "");
+        Command Step(string step) => new(Caller.System, $"{CommandsOf(id, of)}@{version}:{step}", "");
+    }
+
+    /// <summary>The beginning of the ids of commands to the current announcement.</summary>
+    private static string CommandsOf(ActivityId id, Activity of) => of.TimesUnlisted == 0 ? $"{id}:announce" : $"{id}:announce-{of.TimesUnlisted}";
+
+    private async Task Withdraw(ActivityId id, Activity of, IUpdateGrain update, Command command)
+    {
+        if ((await update.Get(Caller.System, CancellationToken.None)).Value is { State: not UpdateState.Withdrawn })
+        {
+            Check(id, await update.Withdraw(command, new AnnouncementWords(of.Facts!.Profile.Language).IsUnlisted, CancellationToken.None));
+        }
     }
 
     /// <summary>The existing update, or a new draft; null if it could not be created.</summary>
@@ -70,7 +82,7 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
         var found = await update.Get(Caller.System, CancellationToken.None);
         if (found.Refusal?.Code == UpdateRefusals.NotFound.Code)
         {
-            Command command = new(Caller.System, $"{id}:announce:draft", "");
+            Command command = new(Caller.System, $"{CommandsOf(id, of)}:draft", "");
             found = await update.Draft(command, new(of.Owner, await Content(of, stream, []), []), CancellationToken.None);
         }
 

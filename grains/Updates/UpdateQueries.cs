@@ -36,7 +36,7 @@ internal sealed class UpdateQueries(IReadModel readModel) : Grain, IUpdateQuerie
         // The id of an announcement is derived from its activity's id, so the activities have to be read first. A centre has hundreds of them, not thousands.
         var activities = await readModel.Query(
             $"SELECT activity FROM activity_label WHERE kind = 'centre' AND value = {owner.Value}", row => new ActivityId(row.Text("activity")), cancellation);
-        if (activities.FirstOrDefault(it => ActivityAnnouncement.IdFor(it) == update) is { Value: not null } activity)
+        if (activities.FirstOrDefault(it => ActivityAnnouncement.IsOf(it, update)) is { Value: not null } activity)
         {
             return new(activity, null);
         }

@@ -75,6 +75,25 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         Assert.Single((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
     }
 
+    [Fact]
+    public async Task is_announced_again_each_time_it_is_listed_again()
+    {
+        var centre = await gateway.Centre();
+        var id = await Publish(centre, "Dialogcafé", listed: null);
+        async Task<string?[]> Announcements() =>
+            [.. (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Select(it => it.GetProperty("id").GetString())];
+        List<string?> earlier = [];
+        for (var time = 0; time < 3; time++)
+        {
+            await Waiting.Until(async () => await Announcements() is [var it] && !earlier.Contains(it));
+            earlier.AddRange(await Announcements());
+            Assert.Contains(id, Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{earlier[^1]}")).Body), StringComparison.Ordinal);
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+            await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{earlier[^1]}")).Status == 410);
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(200);
+        }
+    }
+
     private async Task<string> Publish(string owner, string title, bool? listed)
     {
         object plan = new
