@@ -99,6 +99,9 @@ public static class WaitingTypes
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 
+    /// <summary>See that another organiser has moved or cancelled an activity, or changed its format.</summary>
+    public const string Reshaped = "activity.reshaped";
+
     /// <summary>Call people who are offered a seat and have no e-mail address that works.</summary>
     public const string Call = "activity.call";
 
@@ -138,7 +141,7 @@ public static class WaitingTypes
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
-        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending];
+        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

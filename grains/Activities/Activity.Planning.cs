@@ -80,12 +80,13 @@ internal sealed partial record Activity
     }
 
     /// <summary>
-    /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first.
+    /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first. For an
+    /// organiser it means that it has seen a change of format or schedule, and stays.
     /// </summary>
     public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) => (ForAnswering(by, centre), ConsentOf(centre)) switch
     {
         ({ } refusal, _) => refusal,
-        (_, ConsentState.Owner or ConsentState.Accepted) => Decision.AlreadySo,
+        (_, ConsentState.Owner or ConsentState.Accepted) => Unaware.Contains(centre) ? new ReshapingSeen(centre) : Decision.AlreadySo,
         _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
         (_, ConsentState.Withdrawn) when IsPublic => ActivityRefusals.HasLeft,
         _ when Commissioners.Contains(centre) => ActivityRefusals.CommissionerSeesNoNames,

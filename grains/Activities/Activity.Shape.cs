@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -10,6 +11,9 @@ namespace NetworkBackend.Activities;
 /// <summary>Changes of the format or schedule, with their effect on all registrations.</summary>
 internal sealed partial record Activity
 {
+    /// <summary>The organisers that have not seen the last change of time, format or state yet. They have booked rooms and people for it.</summary>
+    public ImmutableArray<OrganisationId> Unaware { get; init; } = [];
+
     /// <summary>Changes the format or schedule, and in the same events the state of each affected registration. No registration is lost.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on.</param>
@@ -35,9 +39,13 @@ internal sealed partial record Activity
 
         var moved = times != Times;
         ActivityReshaped reshaped = new(change.To, format, times!, Programme(times!), change.Unanswered, reasonHash, now);
-        var isAsBefore = Halt == With(reshaped).Halt && format == Format && !moved && seats == Planned;
-        return isAsBefore ? Decision.AlreadySo : Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
+        var isSameShape = Halt == With(reshaped).Halt && format == Format && !moved;
+        reshaped = reshaped with { Told = isSameShape ? null : OrganisersBesides(by) };
+        return isSameShape && seats == Planned ? Decision.AlreadySo : Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
     }
+
+    private ImmutableArray<OrganisationId>? OrganisersBesides(Caller by) =>
+        Organisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others ? others : null;
 
     /// <summary>The events that follow from the change. Registrations that keep their state are not included.</summary>
     private IEnumerable<ActivityEvent> Consequences(Activity reshaped, PlannedSeats seats, bool moved, DateTimeOffset now)

@@ -180,7 +180,9 @@ internal sealed partial record Activity
             Format = it.Format, Facts = Facts! with { Times = it.Times, Programme = it.Programme, MovedFrom = StartBefore(it) }, ReasonHash = it.ReasonHash,
             Sequence = IsPublic ? Sequence + 1 : Sequence, Unanswered = it.Unanswered,
             Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes, Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
+            Unaware = it.Told ?? Unaware,
         }).Announced(it.At),
+        ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
         SeatsPlanned it => Revised(it.At) with { Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital), SharesUntil = it.Seats.SharesUntil },
         SharesReleased =>
             this with { Seats = Seats.Planned(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)), SharesUntil = null, Revision = Revision + 1 },
@@ -223,7 +225,7 @@ internal sealed partial record Activity
     private Activity Revised(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
 
     private Activity Answered(OrganisationId centre, ConsentState consent) =>
-        this with { Others = Others.Answer(centre, consent), Revision = Revision + 1 };
+        this with { Others = Others.Answer(centre, consent), Unaware = Unaware.Remove(centre), Revision = Revision + 1 };
 }
 
 /// <summary>A format or schedule change.</summary>

@@ -57,6 +57,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
         ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
         ActivityReshaped it => $"made the activity {id} {it.To.Word()}",
+        ReshapingSeen it => $"saw for {it.Centre} that the format or schedule of the activity {id} has changed",
         SeatsPlanned => $"changed the seats of the activity {id}",
         SharesReleased => $"released the reserved shares of seats of the activity {id}",
         Registered { Waits: true } it => $"put {it.Registration} on the waiting list of the activity {id}",

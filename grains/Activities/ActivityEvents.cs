@@ -18,6 +18,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(ActivityHeld), "activity.held")]
 [JsonDerivedType(typeof(ActivityReported), "activity.reported")]
 [JsonDerivedType(typeof(ActivityReshaped), "activity.reshaped")]
+[JsonDerivedType(typeof(ReshapingSeen), "activity.reshaping_seen")]
 [JsonDerivedType(typeof(SeatsPlanned), "activity.seats_planned")]
 [JsonDerivedType(typeof(SharesReleased), "activity.shares_released")]
 [JsonDerivedType(typeof(Registered), "activity.registered")]
@@ -83,7 +84,15 @@ internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
 /// <param name="At">The time of the change.</param>
 internal sealed record ActivityReshaped(
     ActivityShape To, ActivityFormat Format, PlannedTime Times, ImmutableArray<ShownSession> Programme, Unanswered Unanswered, string ReasonHash,
-    DateTimeOffset At) : ActivityEvent;
+    DateTimeOffset At) : ActivityEvent
+{
+    /// <summary>The organisers that get a task about it: all but the one that made the change. Null if there are none, or if only the seats changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ImmutableArray<OrganisationId>? Told { get; init; }
+}
+
+/// <summary>An organiser saw that another one changed the format or schedule, and stays.</summary>
+internal sealed record ReshapingSeen(OrganisationId Centre) : ActivityEvent;
 
 /// <summary>The seat pools changed.</summary>
 internal sealed record SeatsPlanned(PlannedSeats Seats, DateTimeOffset At) : ActivityEvent;

@@ -8,6 +8,9 @@ namespace NetworkBackend.Activities;
 /// <summary>The read-model rows of an activity, and the notifications to its registrants.</summary>
 internal static class ActivityRows
 {
+    /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
+    public const string UnawareLabel = "unaware";
+
     public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) => [Row(happened), .. Labels(happened)];
 
     /// <summary>One notification for each changed registration, and for each active one after a format or schedule change.</summary>
@@ -99,6 +102,7 @@ internal static class ActivityRows
             .. of.IsListed ? labels.Concat(of.Organisers.Select(it => (Kind: "centre", it.Value))).Select(it => (it.Kind, it.Value, dated))
                 : of.IsPublic ? of.Organisers.Select(it => ("unlisted", it.Value, dated)) : [],
             .. labels.Concat(of.Parties.Select(it => (Kind: "party", it.Value))).Select(it => ($"any.{it.Kind}", it.Value, dated)),
+            .. of.Unaware.Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
 }

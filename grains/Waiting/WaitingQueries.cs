@@ -153,7 +153,22 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
                    Activity: it.Id) { AskedBy = it.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id },
             .. await Calls(ahead, centre, cancellation),
             .. await Unheard(staff, centre, cancellation),
+            .. await Reshaped(centre, now, cancellation),
         ];
+    }
+
+    /// <summary>What other organisers have moved, cancelled or given another format, until the day has come.</summary>
+    private async Task<IEnumerable<WaitingTask>> Reshaped(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var unseen = await readModel.Query(
+            $"""
+            SELECT a.id AS id, a.facts AS facts FROM activity_label l JOIN activity_row a ON a.id = l.activity
+            WHERE l.kind = {ActivityRows.UnawareLabel} AND l.value = {centre.Value} AND l.dated >= {now - longestPeriod}
+            ORDER BY l.dated DESC, l.activity DESC LIMIT {(long)AtOnce}
+            """,
+            row => (Id: new ActivityId(row.Text("id")), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
+            cancellation);
+        return from it in unseen where !(it.Facts.Times.Starts <= now) select new WaitingTask(WaitingTypes.Reshaped, it.Facts.Profile.Title, Activity: it.Id);
     }
 
     /// <summary>Also cancelled activities: nobody should come in vain.</summary>

@@ -35,6 +35,43 @@ public class MovingAnActivity(RunningGateway gateway)
         Assert.DoesNotContain("ikke svart på endringen", organiser.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task is_a_task_for_the_other_organisers_until_they_have_seen_it()
+    {
+        const string Changed = "En aktivitet dere arrangerer, er endret";
+        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        using var owner = await Visitor.For(gateway, centre);
+        using var partner = await Visitor.For(gateway, other);
+        await owner.Open($"/desk/{centre}/aktiviteter/ny");
+        await owner.Press("Lagre", ("tittel", "Samling"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { other }));
+        await owner.Press("Publiser, og åpne påmeldingen");
+        var id = owner.Address.Split('?')[0].Split('/')[^1];
+        await partner.Open($"/desk/{other}");
+        await partner.Press("Ja, vi er med og arrangerer");
+
+        await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await owner.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
+        await owner.Press("Gjør endringen");
+
+        await owner.Open($"/desk/{centre}");
+        Assert.DoesNotContain(Changed, owner.Text, StringComparison.Ordinal);
+        await partner.Open($"/desk/{other}");
+        Assert.All(
+            [Changed, "Begynner onsdag 21. januar 2099 kl. 18. Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"],
+            it => Assert.Contains(it, partner.Text, StringComparison.Ordinal));
+        await partner.Press("Greit");
+        Assert.DoesNotContain(Changed, partner.Text, StringComparison.Ordinal);
+
+        // The owner hears of a change by the other centre in the same way.
+        await partner.Open($"/desk/{other}/aktiviteter/{id}/endre");
+        await partner.Press("Den blir avlyst", ("grunn", "Mer snø"));
+        await partner.Press("Avlys aktiviteten");
+        await owner.Open($"/desk/{centre}");
+        Assert.All([Changed, "Avlyst.", "Mer snø"], it => Assert.Contains(it, owner.Text, StringComparison.Ordinal));
+        await owner.Press("Greit");
+        Assert.DoesNotContain(Changed, owner.Text, StringComparison.Ordinal);
+    }
+
     /// <summary>It may still say no, and nothing else.</summary>
     [Fact]
     public async Task is_for_those_who_organise_it()

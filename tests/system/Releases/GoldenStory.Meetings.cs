@@ -29,6 +29,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{hers}/cancel");
         await Send(HttpMethod.Post, $"{waits}/accept");
         await Send(HttpMethod.Post, $"{day}/shape", new { to = "digital", reason = "Rommet kom ikke på plass" });
+        await Send(HttpMethod.Post, $"{day}/organisers/sagatun/accept");
 
         var past = await Send("/v1/activities",
             new { owner = "kbt", kind = "gathering", title = "Brukerstyring i praksis", format = "physical", period = "2025-09",

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
@@ -30,7 +31,10 @@ internal static class ActivityHelp
                     $"Vel **{words.ChangeShape}**. Du ser kven det gjeld, før noko skjer."],
                 words[
                     "Siden sier hvem som får e-post, og hvem dere må gi beskjed selv.",
-                    "Sida seier kven som får e-post, og kven de må gi beskjed sjølve."]),
+                    "Sida seier kven som får e-post, og kven de må gi beskjed sjølve."],
+                words[
+                    $"De andre sentrene som arrangerer, ser endringen under **{words.Waiting}**.",
+                    $"Dei andre sentera som arrangerer, ser endringa under **{words.Waiting}**."]),
             new(words["Se hvem som kommer, og krysse av i døra", "Sjå kven som kjem, og krysse av i døra"],
                 words[
                     $"**{words.WhoComes}** har lista. Skriv den ut, eller trykk på **{words.TickOff}** når folk kommer.",

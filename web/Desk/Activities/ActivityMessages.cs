@@ -17,6 +17,7 @@ internal sealed class ActivityMessages : IDeskMessages
     [
         new("activity.call", "Ring og si at det er en ledig plass", "Ring og sei at det er ein ledig plass"),
         new("activity.unheard", "Ring dem som ikke har fått e-post", "Ring dei som ikkje har fått e-post"),
+        new("activity.reshaped", "En aktivitet dere arrangerer, er endret", "Ein aktivitet de arrangerer, er endra"),
         new("activity.invited", "Vil dere være med og arrangere?", "Vil de vere med og arrangere?"),
     ];
 

@@ -27,6 +27,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 
     /// <summary>The offerings that the centre is asked about, so that somebody can confirm them here.</summary>
     public ImmutableDictionary<OfferingId, OfferingFacts> Offerings { get; init; } = ImmutableDictionary<OfferingId, OfferingFacts>.Empty;
+
+    /// <summary>The activities that another organiser has changed.</summary>
+    public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } = ImmutableDictionary<ActivityId, ActivityView>.Empty;
 }
 
 /// <summary>An organisation's tasks, and the responses that need no page of their own.</summary>
@@ -62,7 +65,16 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         {
             UnreachedAddress = mail.Trouble == MailTrouble.Failed ? mail.Address : null,
             Answers = await Answers(it, tasks.Value, cancellation), Offerings = await Offerings(it, tasks.Value, cancellation),
+            Reshaped = await Reshaped(it, tasks.Value, cancellation),
         });
+    }
+
+    private async Task<ImmutableDictionary<ActivityId, ActivityView>> Reshaped(
+        DeskRequest it, ImmutableArray<WaitingTask> tasks, CancellationToken cancellation)
+    {
+        var reshaped = await Task.WhenAll(
+            tasks.Where(task => task.Type == WaitingTypes.Reshaped).Select(task => grains.Activity(task.Activity!.Value).Get(it.By, cancellation)));
+        return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
     }
 
     private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> Offerings(
@@ -82,7 +94,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             one => one.Id, one => one.Centres.Where(centre => one.Answered.Contains(centre.Id)).ToImmutableArray());
     }
 
-    /// <summary>Accepts or declines to co-organise an activity.</summary>
+    /// <summary>Accepts or declines to co-organise an activity, or says that a change of it was seen.</summary>
     private async Task<DeskResponse> AnswerActivity(DeskRequest it, CancellationToken cancellation)
     {
         if (it.Id<ActivityId>() is not { } id)
@@ -91,9 +103,9 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         }
 
         var activity = grains.Activity(id);
-        var isYes = it.Text("svar") == "ja";
-        var answer = isYes ? await activity.Accept(it.Command(), it.Organisation, cancellation)
+        var said = it.Text("svar") is "ja" or "lest" ? it.Text("svar") : "nei";
+        var answer = said != "nei" ? await activity.Accept(it.Command(), it.Organisation, cancellation)
             : await activity.Leave(it.Command(), it.Organisation, cancellation);
-        return answer.Succeeded ? DeskResponse.To(it.At.Home, isYes ? "ja" : "nei") : await List(it.With(answer.Refusal), cancellation);
+        return answer.Succeeded ? DeskResponse.To(it.At.Home, said == "lest" ? null : said) : await List(it.With(answer.Refusal), cancellation);
     }
 }

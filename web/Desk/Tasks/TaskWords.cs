@@ -10,6 +10,7 @@ internal static class TaskWords
         public string Waiting => words["Venter på deg", "Ventar på deg"];
         public string NothingWaits => words["Ingenting venter på deg nå.", "Ingenting ventar på deg no."];
         public string WeArrangeIt => words["Ja, vi er med og arrangerer", "Ja, vi er med og arrangerer"];
+        public string BeginsNow => words["Begynner", "Byrjar"];
         public string New => words["Ny", "Ny"];
     }
 }
