@@ -42,6 +42,9 @@ internal static class ActivityHelp
                 words[
                     $"Tar frivillige imot? **{words.MakeDoorLink}** viser dem bare navnene, uten innlogging.",
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging."],
+                words[
+                    $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
+                    $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**."],
                 words[$"**{words.MessageToAll}** står lenger nede på samme side.", $"**{words.MessageToAll}** står lenger nede på same side."]),
             new(words["Vite hvor lenge navnene blir lagret", "Vite kor lenge namna blir lagra"],
                 words["Bare de som arrangerer, ser hvem som kommer.", "Berre dei som arrangerer, ser kven som kjem."],

@@ -71,6 +71,9 @@ public sealed record AttendanceListModel(
     /// <summary>The link for volunteers at the door; null if there is none.</summary>
     public DoorLink? Door { get; init; }
 
+    /// <summary>The participant whose private link was asked for, with its code; null if none was.</summary>
+    public (RegistrationId Of, string Code)? PrivateLink { get; init; }
+
     /// <summary>True if each word of the search is in the name.</summary>
     public bool IsSought(RegistrationView who) => Sought.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .All(word => who.Details?.Name?.Contains(word, StringComparison.OrdinalIgnoreCase) == true);
@@ -128,6 +131,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             IsTheDay = IsTheDay(activity, it.At.Site.Now),
             Door = await grains.Activity(id).DoorLink(it.By, cancellation),
             Day = DayOf(it, activity),
+            PrivateLink = RegistrationId.TryFrom(it.Query["lenke"], out var whose)
+                && (await grains.Activity(id).PrivateCode(it.By, whose, cancellation)).Value is { } code ? (whose, code) : null,
         };
         return await renderer.Desk<AttendanceListPage>(it.At, door);
     }
@@ -203,9 +208,6 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private static bool IsTheDay(ActivityView activity, DateTimeOffset now) => activity.Starts - doorsOpen <= now;
 
-    /// <summary>
-    /// Registers a participant, on a seat reserved for the organisation if there are any. Once people arrive, whoever is added is there, also if it is full.
-    /// </summary>
     private static async Task<Refusal?> Correct(DeskRequest it, IActivityGrain activity, CancellationToken cancellation)
     {
         RegistrationId who = new(it.Text("hvem"));
@@ -213,6 +215,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             ?? (it.Number("antall") is > 0 and var party ? (await activity.Resize(it.Command(":antall"), who, party, cancellation)).Refusal : null);
     }
 
+    /// <summary>
+    /// Registers a participant, on a seat reserved for the organisation if there are any. Once people arrive, whoever is added is there, also if it is full.
+    /// </summary>
     private static async Task<Refusal?> Add(DeskRequest it, IActivityGrain activity, DateOnly? day, CancellationToken cancellation)
     {
         var found = (await activity.Get(it.By, cancellation)).Value;

@@ -1,0 +1,35 @@
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>People who signed up with a telephone number get no e-mail, and lose their link with the browser's tab.</summary>
+[Collection("desk")]
+public class GivingAPrivateLinkAgain(RunningGateway gateway)
+{
+    [Fact]
+    public async Task is_for_organisers_who_see_the_details()
+    {
+        var (centre, later) = (await gateway.Centre(), await gateway.Centre());
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { later }));
+        await organiser.Press("Publiser, og åpne påmeldingen");
+        var id = organiser.Address.Split('?')[0].Split('/')[^1];
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        await visitor.Open($"/pamelding/{id}");
+        await visitor.Press("Meld meg på", ("navn", "Ola"), ("kontakt", "912 34 567"));
+        var code = visitor.Address.Split('?')[0].Split('/')[^1];
+
+        await organiser.Open($"/desk/{centre}/aktiviteter/{id}/folk");
+        Assert.DoesNotContain(code, organiser.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+        await organiser.Follow("Vis personens egen lenke");
+        Assert.EndsWith($"/pamelding/{id}/{code}", organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value"), StringComparison.Ordinal);
+
+        using var joined = await Visitor.For(gateway, later);
+        await joined.Open($"/desk/{later}");
+        await joined.Press("Ja, vi er med og arrangerer");
+        await joined.Open(organiser.Address.Replace($"/desk/{centre}/", $"/desk/{later}/", StringComparison.Ordinal));
+        Assert.Contains("Hvem kommer?", joined.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(code, joined.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+    }
+}
