@@ -17,7 +17,8 @@ public sealed class DebianMachine : IAsyncLifetime
     // Its input closes when this process is gone, and then the container stops.
     private const string Guard =
         """
-        systemd-nspawn "$@" </dev/null >/dev/null 2>&1 &
+        systemd-nspawn "$@" </dev/null >/dev/null &
+        exec 2>/dev/null
         echo $!
         read -r _
         kill -TERM $!
@@ -52,9 +53,18 @@ public sealed class DebianMachine : IAsyncLifetime
             $"--directory={root}",
             $"--machine=network-{Environment.ProcessId}", $"--bind-ro={dotnet}:/usr/share/dotnet",
             $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/opt/program", $"--bind-ro={DeploymentFile.Root}:/opt/deploy"])
-        { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+        { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
         var container = (await guard.StandardOutput.ReadLineAsync())!;
-        await Waiting.Until(async () => (first = (await Ended("pgrep", ["--parent", container], "", patience)).Said.Trim()).Length > 0);
+        var errors = guard.StandardError.ReadToEndAsync();
+
+        // By its name: the first child of systemd-nspawn only prepares the container, and ends.
+        await Waiting.Until(async () => errors.IsCompleted
+            || (first = (await Ended("pgrep", ["--parent", container, "--exact", "systemd"], "", patience)).Said.Trim()).Length > 0);
+        if (errors.IsCompleted)
+        {
+            Assert.Fail($"systemd-nspawn ended: {await errors}");
+        }
+
         await Waiting.Until(async () => (await Run("systemctl is-system-running")).Said.Trim() is "running" or "degraded");
         await Do("""
             ln -s /usr/share/dotnet/dotnet /usr/bin/dotnet
