@@ -1,4 +1,6 @@
 using System.Collections.Frozen;
+using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Html;
@@ -17,7 +19,20 @@ internal static partial class LinkTarget
             : Telephone().IsMatch(written) ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
             : written;
         return Uri.TryCreate(whole, UriKind.Absolute, out var uri) && schemes.Contains(uri.Scheme) && (uri.UserInfo.Length == 0 || uri.Scheme == "mailto")
-            && Host().IsMatch(uri.Host) ? uri.AbsoluteUri : null;
+            && Host().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
+    }
+
+    /// <summary>False for an international name that no browser can look up, for example because a label is too long in Punycode (RFC 5890).</summary>
+    private static bool HasAsciiForm(string host)
+    {
+        try
+        {
+            return Ascii.IsValid(host) || new IdnMapping().GetAscii(host).Length > 0;
+        }
+        catch (ArgumentException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Decodes an e-mail address that Markdown has percent-encoded, e.g. <c>post@blåkors.no</c>. The query part stays encoded.</summary>

@@ -17,7 +17,7 @@ internal sealed partial class LinkDefinitions(string text)
     private Dictionary<string, int> Names => _names ??= Name().Matches(text).GroupBy(it => it.Groups["name"].Value, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(it => it.Key, it => it.Count(), StringComparer.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"^\s{0,3}\[(?<name>[^\[\]]{1,200})\]:\s*(?<address><?(?:https?:|mailto:|tel:|sms:|www\.|/|\#))?",
+    [GeneratedRegex(@"^\s{0,3}\[(?<name>[^\[\]]{1,200})(?<!\\)\]:\s*(?<address><?(?:https?:|mailto:|tel:|sms:|www\.|/|\#))?",
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex Definition();
 

@@ -106,6 +106,19 @@ public class ExportingMarkdown(ITestOutputHelper output)
         Assert.Empty(page.QuerySelectorAll("em, code, script, img, li li li"));
     }
 
+    [Theory]
+    [InlineData("http://e.example/]:^")]
+    [InlineData("tel:]:s")]
+    [InlineData("`</main>``a``")]
+    [InlineData("`a`</main>`b`")]
+    [InlineData(">www.x.langtordlangtordlangtordlangtordlangtordlangtordlangtordpå")]
+    public void keeps_the_words_beside_odd_links_and_code(string text)
+    {
+        var blocks = Passage.Of(text, 2, "a");
+
+        Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(Passage.Of(MarkdownBlocks.Of(blocks), 2, "a")));
+    }
+
     /// <summary>
     /// What was written reads back as the same words in the same blocks; how rarely a mark is lost is printed. Most differences are ends of lines beside pasted
     /// HTML tags, which are blanks there and breaks without the tags, and addresses that run into an emoji or a letter with an accent.

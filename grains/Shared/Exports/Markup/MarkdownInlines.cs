@@ -40,6 +40,10 @@ internal static partial class MarkdownInlines
     private static string Written(Inline inline, Inline? next) => inline switch
     {
         Words it when next is Link && it.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(it.Text[..^1])}\!",
+
+        // A backtick directly before code would count as part of its opening run, even if it is escaped.
+        Words it when next is Code && it.Text.EndsWith('`') => $"{MarkdownEscapes.Of(it.Text[..^1])}&#96;",
+        Code it when next is Code => Written(new Words(it.Text), next),
         Words it => MarkdownEscapes.Of(it.Text),
         Code it => Ticked(it.Text),
         Link it =>
