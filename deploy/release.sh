@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the release of the version in Directory.Build.props, and tags it with its notes. What is done already is left out, so it can run again.
-#   bash deploy/release.sh 0.5.0    the next version; begins it after the release
+#   bash deploy/release.sh 1.2.0    the next version; begins it after the release
 #   bash deploy/release.sh --tags   only sets the tags of earlier releases that this repository lacks
 # Afterwards: git push --follow-tags
 set -euo pipefail
@@ -22,6 +22,7 @@ tag() {
 tag_earlier() {
   local file version
   for file in tests/Releases/*/commit; do
+    [ -e "$file" ] || continue
     version=$(basename "$(dirname "$file")")
     if git cat-file -e "$(cat "$file")" 2>/dev/null; then tag "$version" "$(cat "$file")"; else echo "v$version is not set: this copy lacks $(cat "$file")"; fi
   done
@@ -45,6 +46,7 @@ NETWORK_TEST_WRITE=1 dotnet test tests/system --nologo --filter 'FullyQualifiedN
 git add "tests/Releases/$version"
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)
+tag_earlier
 tag "$version" "$commit"
 
 echo "$commit" >"tests/Releases/$version/commit"

@@ -70,6 +70,17 @@ public sealed class MakingARelease
     }
 
     [Fact]
+    public async Task tags_the_earlier_ones_too()
+    {
+        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");
+        await File.WriteAllTextAsync(Path.Combine(folder, "tests/Releases/0.1.0/commit"), (await Run("git", "rev-parse", "HEAD"))[2..]);
+
+        await Run("bash", "deploy/release.sh", "0.3.0");
+
+        Assert.Equal("0 v0.1.0\nv0.2.0", await Run("git", "tag"));
+    }
+
+    [Fact]
     public async Task changes_nothing_without_notes()
     {
         await Prepare("# Releases\n");
