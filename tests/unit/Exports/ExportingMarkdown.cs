@@ -109,10 +109,11 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [Theory]
     [InlineData("http://e.example/]:^")]
     [InlineData("tel:]:s")]
+    [InlineData("<main><b\n\n'\n&nbsp;")]
     [InlineData("`</main>``a``")]
     [InlineData("`a`</main>`b`")]
     [InlineData(">www.x.langtordlangtordlangtordlangtordlangtordlangtordlangtordpå")]
-    public void keeps_the_words_beside_odd_links_and_code(string text)
+    public void keeps_the_words_beside_odd_links_code_and_breaks(string text)
     {
         var blocks = Passage.Of(text, 2, "a");
 

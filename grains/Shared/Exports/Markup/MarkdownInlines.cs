@@ -25,7 +25,7 @@ internal static partial class MarkdownInlines
     private static string Faithful(ImmutableArray<Inline> words)
     {
         var written = Written(words);
-        return !words.Any(PlainInlines.HasMarks) || ReadsBack(written, words) ? written : Written(PlainInlines.Of(words));
+        return !words.Any(PlainInlines.HasMarks) || ReadsBack(written, words) ? written : Written(Line.Trimmed(PlainInlines.Of(words)));
     }
 
     private static bool ReadsBack(string written, ImmutableArray<Inline> words) =>

@@ -47,7 +47,7 @@ internal static class Line
     };
 
     /// <summary>Removes invisible content from both ends.</summary>
-    private static ImmutableArray<Inline> Trimmed(ImmutableArray<Inline> line)
+    public static ImmutableArray<Inline> Trimmed(ImmutableArray<Inline> line)
     {
         while (line is [var first, ..] && IsBlank(first))
         {
