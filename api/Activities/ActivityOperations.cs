@@ -8,6 +8,7 @@ internal static class ActivityOperations
 {
     private static readonly Access editorsOfOwner = Access.Of(Role.Editor, "the activity's owner");
     private static readonly Access editorsOfOrganisers = Access.Of(Role.Editor, "a centre that arranges the activity");
+    private static readonly Access editorsOfOrganisersOrPartners = Access.Of(Role.Editor, "a centre that arranges the activity, or a partner that co-organises");
     private static readonly Access editorsOfInvited = Access.Of(Role.Editor, "the centre that was asked");
     private static readonly Access editorsOfOrganisersOrOneself = Access.Of(Role.Editor, "a centre that arranges the activity") with { Oneself = true };
 
@@ -23,7 +24,8 @@ internal static class ActivityOperations
     public static Operation ChangeActivity { get; } = Operation.Change(
         "changeActivity", "Changes an activity, invites more centres, or adds seats.", "activities.write").For(editorsOfOrganisers);
     public static Operation AcceptActivity { get; } = Operation.Write(
-        "acceptActivity", "Accepts an invitation to arrange an activity.", "activities.write").For(editorsOfInvited);
+        "acceptActivity", "Accepts an invitation to arrange an activity, or a change that another organiser made.",
+        "activities.write").For(editorsOfInvited);
     public static Operation LeaveActivity { get; } = Operation.Write(
         "leaveActivity", "Declines an invitation to arrange an activity, or withdraws a centre from it.", "activities.write").For(editorsOfInvited);
     public static Operation ConfirmActivity { get; } = Operation.Change(
@@ -50,14 +52,14 @@ internal static class ActivityOperations
         with { MayBeThere = true };
     public static Operation ListRegistrations { get; } = Operation.Read(
         "listRegistrations", "Lists an activity's registrations. Partners that co-organise get those that they made.", "registrations.read")
-        .For(editorsOfOrganisers) with { Cost = RequestCosts.Page };
+        .For(editorsOfOrganisersOrPartners) with { Cost = RequestCosts.Page };
     public static Operation ListOwnRegistrations { get; } = Operation.Read(
         "listOwnRegistrations", "Lists the caller's own registrations for an activity.", "registrations.read").For(Access.Persons);
     public static Operation RegisterSeveral { get; } = Operation.Write(
         "registerSeveral",
         "Registers up to 100 people for an activity, in order, and returns a result for each. The same list can be sent again. "
         + "Only for organisers, and for partners that co-organise.",
-        "registrations.write").For(editorsOfOrganisers);
+        "registrations.write").For(editorsOfOrganisersOrPartners);
     public static Operation GetDoorList { get; } = Operation.Read(
         "getDoorList", "Returns an activity's participants by name, as CSV. Only for organisers.", "registrations.read").For(editorsOfOrganisers);
     public static Operation CountRegistrations { get; } = Operation.Read(
@@ -67,12 +69,13 @@ internal static class ActivityOperations
         "registrations.read").For(editorsOfOrganisers);
     public static Operation CorrectRegistration { get; } = Operation.Write(
         "correctRegistration",
-        "Corrects the name, contact details and note of a registration that an organiser made by name.", "registrations.write").For(editorsOfOrganisers);
+        "Corrects the name, contact details and note of a registration that was made by name. Partners correct those that they made.",
+        "registrations.write").For(editorsOfOrganisersOrPartners);
     public static Operation EraseRegistration { get; } = Operation.Write(
         "eraseRegistration",
-        "Erases a registration that an organiser made by name. "
+        "Erases a registration that was made by name. Partners erase those that they made. "
         + "Frees the seat if the activity has not begun.",
-        "registrations.write", 204).For(editorsOfOrganisers);
+        "registrations.write", 204).For(editorsOfOrganisersOrPartners);
     public static Operation GetRegistration { get; } = Operation.Read(
         "getRegistration", "Returns a registration. Only for the registered person, organisers, and the partner that made it.", "registrations.read")
         .For(editorsOfOrganisersOrOneself);

@@ -56,9 +56,15 @@ internal static class RegistrationEndpoints
         };
     }
 
-    private static Task<Outcome<RegistrationView>> RegisterOne(
+    private static async Task<Outcome<RegistrationView>> RegisterOne(
         ActivityId id, Command command, NewRegistration who, IGrainFactory grains, CancellationToken cancellation) =>
-        who.Details is null ? grains.Activity(id).Register(command, who, cancellation) : grains.Activity(id).Enter(command, who, cancellation);
+        who.Details is null ? await grains.Activity(id).Register(command, who, cancellation)
+            : WithinScopes(await grains.Activity(id).Enter(command, who, cancellation), command.By, who.Details);
+
+    /// <summary>A key that may not read registrations gets back what it sent, and nothing that is stored about the person.</summary>
+    private static Outcome<RegistrationView> WithinScopes(Outcome<RegistrationView> outcome, Caller by, RegistrantDetails sent) =>
+        ActivityOperations.ListRegistrations.IsWithin(by) || outcome.Value is not { Details: not null } it ? outcome
+            : outcome with { Value = it with { Details = outcome.Succeeded ? sent : null, Repeats = [] } };
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own, so a repeated request changes nothing
@@ -101,8 +107,9 @@ internal static class RegistrationEndpoints
         ActivityId id, RegistrationId registration, Write<RegistrationPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
         write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email)
             ? PersonRequest.ImpossibleEmail
-            : RegistrationRequest.IsRounded(write.Body.Phone) ? RegistrationRequest.RoundedNumber
-            : (await grains.Activity(id).Correct(write.Command, registration, write.Body.ToDetails(), cancellation)).ToResult(RegistrationResponse.From);
+            : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
+            : WithinScopes(await grains.Activity(id).Correct(write.Command, registration, sent, cancellation), write.Command.By, sent)
+                .ToResult(RegistrationResponse.From);
 
     private static async Task<ApiResult<NoContent>> Erase(
         ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>

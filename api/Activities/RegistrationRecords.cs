@@ -3,7 +3,6 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
@@ -17,16 +16,12 @@ using NetworkBackend.Persons;
 namespace NetworkBackend.Api.Activities;
 
 /// <summary>A new registration. People register themselves; organisers can also register a person with an account here, or anybody else by name.</summary>
-internal sealed partial record RegistrationRequest
+internal sealed record RegistrationRequest
 {
     public static Problem PersonOrName { get; } = new(
         422, "registration.person_or_name", "Send `person` for somebody who is registered here, or `name` for anybody else, but not both.");
 
     public static Problem NoName => Explanations.Problem("registration.no_name");
-
-    public static Problem RoundedNumber { get; } = new(
-        422, "registration.rounded_number",
-        "`phone` or `externalId` has a number as spreadsheets shorten it, such as 9,61E+07, and its last digits are lost. Format the column as text first.");
 
     public required AttendanceMode Mode { get; init; }
 
@@ -76,7 +71,7 @@ internal sealed partial record RegistrationRequest
 
     /// <summary>
     /// Your own id for the person, for example a member number: one that always means the same person, never a row number. Sending it again with the same name
-    /// corrects what you changed since, and returns 200. With somebody else's name it is refused (409).
+    /// corrects what you changed since, and returns 200. With somebody else's name it is refused (409). Partners have to send it.
     /// </summary>
     [StringLength(200, MinimumLength = 1)]
     public string? ExternalId { get; init; }
@@ -96,11 +91,7 @@ internal sealed partial record RegistrationRequest
             ? (Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId) is null && Overnight is null ? null : NoName
         : Person is not null ? PersonOrName
         : Email is { Length: > 0 } && PersonRequest.IsImpossible(Email) ? PersonRequest.ImpossibleEmail
-        : IsRounded(Phone) || IsRounded(ExternalId) ? RoundedNumber
-        : null;
-
-    /// <summary>True for a number such as 9,61E+07.</summary>
-    public static bool IsRounded(string? text) => text is not null && Rounded().IsMatch(text);
+        : SpreadsheetCells.Fault(ToRegistration().Details!);
 
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
     public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) Read(JsonElement sent)
@@ -139,9 +130,6 @@ internal sealed partial record RegistrationRequest
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(RegistrationRequest);
-
-    [GeneratedRegex(@"^\s*\d([.,]\d+)?E\+\d+\s*\z", RegexOptions.IgnoreCase)]
-    private static partial Regex Rounded();
 }
 
 /// <summary>Several registrations, for example from a spreadsheet.</summary>
@@ -200,7 +188,8 @@ internal sealed record ChoiceRequest
 /// <param name="Person">The registrant's id. Returned to organisers only, until it is erased.</param>
 /// <param name="Organisation">The organisation that the participants come from. Returned to organisers only, until it is erased.</param>
 /// <param name="Name">
-/// The participant's name. This and the following personal data are returned to organisers only, until they are erased. Partners get the name that they sent.
+/// The participant's name. This and the following personal data are returned to organisers only, until they are erased. Partners, and keys without the scope
+/// <c>registrations.read</c>, get only what they sent.
 /// </param>
 /// <param name="Email">The participant's e-mail address.</param>
 /// <param name="Phone">The participant's telephone number.</param>

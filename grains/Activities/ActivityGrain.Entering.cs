@@ -22,6 +22,11 @@ internal sealed partial class ActivityGrain
         }
 
         details = details with { ExternalId = details.ExternalId?.Trim() is { Length: > 0 } id ? id : null };
+        if (details.ExternalId is null && !IsOrganiser(command.By))
+        {
+            return ActivityRefusals.NoExternalId;
+        }
+
         registration = registration with { Person = null, Details = details };
         var person = registrants.Entered(command, details.ExternalId);
         return await AsSeenBy(command.By, registration, await OneAtATime(person, async () =>

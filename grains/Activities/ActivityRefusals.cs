@@ -91,6 +91,9 @@ internal static class ActivityRefusals
     public static Refusal ForOthers { get; } = new(
         RefusalKind.Forbidden, "registration.for_others",
         "Organisers can do this for everybody who takes part, and partners with the role co-organiser only for people whom they registered. Use a key of one.");
+    public static Refusal NoExternalId { get; } = new(
+        RefusalKind.Invalid, "registration.no_external_id",
+        "Send your own id for the person as `externalId`. Without it, a partner could not see, correct or cancel the registration afterwards.");
     public static Refusal NoName { get; } = new(
         RefusalKind.Invalid, "registration.no_name",
         "Send the person's `name`. Only people whom you register by `name` can have `email`, `phone`, `note`, answers and `externalId`.");

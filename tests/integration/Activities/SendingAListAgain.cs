@@ -298,6 +298,48 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task tells_a_key_that_only_writes_nothing_that_is_stored()
+    {
+        var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var first = await Send(editor, there, new { mode = "physical", name = "Eva Dahl", note = "Rullestol", externalId = "1" });
+        var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
+
+        var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
+        var corrected = (await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })).IsStatus(200);
+
+        Assert.Equal([200, 409], Statuses(rows));
+        Assert.Equal(("Eva Dahl", "22334455"), (Of(rows[0], "name"), corrected.Text("phone")));
+        Assert.DoesNotContain("Rullestol", rows[0].ToString(), StringComparison.Ordinal);
+        Assert.All([rows[1], corrected.Json], it => Assert.DoesNotMatch("Eva Dahl|Rullestol", it.ToString()));
+    }
+
+    [Fact]
+    public async Task keeps_a_number_when_the_spreadsheet_has_damaged_its_cell()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        static object Anne(string phone) => new { mode = "physical", name = "Anne", phone, externalId = "#12" };
+        var place = $"{there}/registrations/{Of((await Send(editor, there, Anne("91234507")))[0], "id")}";
+
+        var rows = await Send(editor, there, Anne("#N/A"), Anne("#VERDI!"), Anne("########"), Anne("91234507.0"), Row("#I/T", "Bjørn"), Row("2", "#REF!"));
+
+        Assert.Equal(Enumerable.Repeat("registration.damaged_cell", 6), Codes(rows));
+        (await editor.Patch(place, new { phone = "#I/T" })).IsProblem(422, "registration.damaged_cell");
+        Assert.Equal("91234507", (await editor.Get(place)).Text("phone"));
+    }
+
+    [Fact]
+    public async Task refuses_a_partner_somebody_whom_it_could_not_find_again()
+    {
+        var partner = await gateway.Member();
+        var (_, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+
+        var rows = await Send(await gateway.KeyFor(partner, "editor"), there, new { mode = "physical", name = "Anne", phone = "91234507" });
+
+        Assert.Equal(["registration.no_external_id"], Codes(rows));
+        Assert.Equal(0, await Taken(there));
+    }
+
+    [Fact]
     public async Task says_what_a_key_that_only_reads_lacks()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
