@@ -42,6 +42,25 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task warns_of_a_comment_that_signing_would_leave_unanswered()
+    {
+        var (lead, other, path) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+        await lead.Follow("Hva mener dere?");
+        await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang."));
+        await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
+        await lead.Press("Lås teksten");
+        Assert.DoesNotContain("Noen venter på svar", lead.Text, StringComparison.Ordinal);
+
+        await other.Follow("Hva mener dere?");
+        await other.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
+
+        await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
+        Assert.Contains("Noen venter på svar i «Kort sagt».", lead.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task ends_with_a_file_that_all_have_signed()
     {
         var (lead, other, path) = await Begun();
@@ -80,6 +99,10 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Lagre", ("kvittering", "Takk"), ("adresse", ""));
         Assert.Equal("Takk", lead.Page.QuerySelector("[name=kvittering]")!.GetAttribute("value"));
         Assert.DoesNotContain("Send det", await Waiting(lead), StringComparison.Ordinal);
+        await other.Open($"/desk/{OrganisationOf(other)}{path}");
+        Assert.Contains("har sendt det til dem som spurte.", other.Text, StringComparison.Ordinal);
+        await other.Follow("Vis som brev, for utskrift eller PDF");
+        Assert.Contains("ingen tvang", other.Page.Body!.TextContent, StringComparison.Ordinal);
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(2, lead.Page.QuerySelectorAll(".signatures li").Length);
         Assert.StartsWith("Kort sagt Vi vil ha ingen tvang", string.Join(

@@ -47,6 +47,10 @@ internal static class ResponseWords
         public string IsEmpty => words["tom", "tom"];
         public string EmptyAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med i brevet:", "Desse delane er tomme og kjem ikkje med i brevet:"]} {titles}";
+        public string OthersWaitForAnswer(string titles) => words[
+            $"Noen venter på svar i {titles}. Svar først: det går ikke når signeringen har begynt.",
+            $"Nokon ventar på svar i {titles}. Svar først: det går ikkje når signeringa har byrja."];
+        public string LeadHasSent(string lead) => $"{lead} {words["har sendt det til dem som spurte.", "har sendt det til dei som spurde."]}";
         public string AsLetter => words["Vis som brev, for utskrift eller PDF", "Vis som brev, for utskrift eller PDF"];
         public string PrintFromMenu => words[
             "Skriv ut, eller lagre som PDF, fra menyen i nettleseren.", "Skriv ut, eller lagre som PDF, frå menyen i nettlesaren."];
