@@ -157,6 +157,10 @@ public sealed partial record RegistrationView(
     [Id(5)]
     public bool HasTooFewDays { get; init; }
 
+    /// <summary>True if the registration ends without a choice until <see cref="ChooseUntil"/>.</summary>
+    [Id(6)]
+    public bool MustChoose { get; init; }
+
     /// <summary>Its changes, as webhooks of the organisers are notified of them.</summary>
     public static ChangedThing Changes { get; } = new(
         "registration", "/v1/activities/{activity}/registrations/{id}", "registration.cancelled", "registration.offered", "registration.seated")

@@ -56,6 +56,7 @@ internal static class ActivityViews
         IsRepeated = it.RepeatOf is not null,
         Days = of.State.DaysOf(it),
         HasTooFewDays = it.State == RegistrationState.Attended && of.State.CannotCertify(it.Id) is not null,
+        MustChoose = it.ChooseUntil is not null && (it.State == RegistrationState.Offered || of.State.Unanswered == Unanswered.Release),
         Meeting = it is { Mode: AttendanceMode.Digital, State: RegistrationState.Registered or RegistrationState.Attended } ? of.State.Facts?.Meeting : null,
     };
 }

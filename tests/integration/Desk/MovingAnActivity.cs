@@ -25,14 +25,43 @@ public class MovingAnActivity(RunningGateway gateway)
 
         using Visitor stranger = new(gateway.Public.Http.BaseAddress!);
         await stranger.Open($"/aktiviteter/{path.Split('/')[^1]}");
-        Assert.Contains("Flyttet fra mandag 19. januar 2099 kl. 18.", stranger.Text, StringComparison.Ordinal);
+        Assert.All(["Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"], it => Assert.Contains(it, stranger.Text, StringComparison.Ordinal));
         await organiser.Open($"{path}/folk");
         Assert.Contains("1 har ikke svart på endringen ennå.", organiser.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Kryss av", organiser.Text, StringComparison.Ordinal);
         await visitor.Open(visitor.Address.Split('?')[0]);
         Assert.Contains("Flyttet fra mandag 19. januar 2099 kl. 18.", visitor.Text, StringComparison.Ordinal);
-        await organiser.Press("Har sagt ja");
+        Assert.Contains("Svarer du ikke, er du fortsatt påmeldt.", visitor.Text, StringComparison.Ordinal);
+        await organiser.Press("Svar ja for personen");
         Assert.DoesNotContain("ikke svart på endringen", organiser.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task reaches_somebody_who_waits_and_promises_them_no_seat()
+    {
+        var centre = await gateway.Centre();
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "1"));
+        await organiser.Press("Publiser, og åpne påmeldingen");
+        var path = organiser.Address.Split('?')[0];
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+        foreach (var (name, number) in new[] { ("Ola", "912 34 567"), ("Vera Venter", "400 00 001") })
+        {
+            await visitor.Open($"/pamelding/{path.Split('/')[^1]}");
+            await visitor.Press("Meld meg på", ("navn", name), ("kontakt", number));
+        }
+
+        await organiser.Open($"{path}/endre");
+        await organiser.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
+        await organiser.Press("Gjør endringen");
+
+        await organiser.Open($"{path}/folk");
+        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
+        await visitor.Open(visitor.Address.Split('?')[0]);
+        Assert.DoesNotContain("Behold plassen", visitor.Text, StringComparison.Ordinal);
+        await visitor.Press("Jeg vil fortsatt stå på venteliste");
+        Assert.Contains("Du står på venteliste.", visitor.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -46,21 +46,24 @@ public sealed record AttendanceListModel(
     /// <summary>False if the installation sends no e-mail.</summary>
     public bool HasMail { get; init; }
 
-    /// <summary>Those with a seat whom a message does not reach.</summary>
-    public IEnumerable<RegistrationView> ToRing =>
-        Seated.Where(it => !it.IsFromBefore && (it.Details?.Email is null || Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed));
+    /// <summary>Those with a seat, and those who wait and have to answer a change.</summary>
+    private IEnumerable<RegistrationView> ToTell => Seated.Concat(Waiting.Where(it => it.ChooseUntil is not null));
 
-    /// <summary>The e-mail addresses of those with a seat, for organisers who write in their own mail program.</summary>
-    public ImmutableArray<string> Addresses => [.. Seated.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
+    /// <summary>Those of them whom a message does not reach.</summary>
+    public IEnumerable<RegistrationView> ToRing =>
+        ToTell.Where(it => !it.IsFromBefore && (it.Details?.Email is null || Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed));
+
+    /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
+    public ImmutableArray<string> Addresses => [.. ToTell.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>
     /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes. Null if the link would be too long.
     /// </summary>
-    /// <param name="page">The URL of the activity's page, which says when and where it is.</param>
-    public string? WriteToAll(string page)
+    /// <param name="text">What the message has already, such as the URL of the activity's page.</param>
+    public string? WriteToAll(string text)
     {
         var addresses = Addresses.Select(it => Uri.EscapeDataString(it).Replace("%40", "@", StringComparison.Ordinal));
-        var (subject, body) = (Uri.EscapeDataString(Activity.Profile.Title), Uri.EscapeDataString($"\n\n{page}"));
+        var (subject, body) = (Uri.EscapeDataString(Activity.Profile.Title), Uri.EscapeDataString($"\n\n{text}"));
         var link = $"mailto:?bcc={string.Join(',', addresses)}&subject={subject}&body={body}";
         return link.Length <= LongestLink ? link : null;
     }

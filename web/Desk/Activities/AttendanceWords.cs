@@ -33,11 +33,11 @@ internal static class AttendanceWords
         public string BlindCopy => words[
             "Eller lim inn adressene i feltet «Blindkopi», aldri i «Til»", "Eller lim inn adressene i feltet «Blindkopi», aldri i «Til»"];
         public string HasNotConfirmed => words["Har ikke svart på endringen. Svar innen", "Har ikkje svara på endringa. Svar innan"];
-        public string SaysYes => words["Har sagt ja", "Har sagt ja"];
+        public string SaysYes => words["Svar ja for personen", "Svar ja for personen"];
         public string ShowPrivateLink => words["Vis personens egen lenke", "Vis personen si eiga lenke"];
         public string GivePrivateLink => words[
-            "Med denne kan personen endre påmeldingen og hente bevis. Send den bare til nummeret eller adressen som står her",
-            "Med denne kan personen endre påmeldinga og hente bevis. Send ho berre til nummeret eller adressa som står her"];
+            "Med lenken kan personen endre påmeldingen og hente bevis. Send den bare til nummeret eller adressen som står her.",
+            "Med lenka kan personen endre påmeldinga og hente bevis. Send ho berre til nummeret eller adressa som står her."];
         public string TheirCertificate => words["Last ned beviset", "Last ned beviset"];
         public string HaveNotConfirmed(int people) => people == 1
             ? words["1 har ikke svart på endringen ennå.", "1 har ikkje svara på endringa enno."]

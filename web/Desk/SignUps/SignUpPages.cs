@@ -13,11 +13,19 @@ namespace NetworkBackend.Web.Desk.SignUps;
 /// <param name="Activity">The activity.</param>
 /// <param name="Registration">The registration.</param>
 /// <param name="Code">The code of their private link.</param>
-/// <param name="IsAsked">True while the evaluation is open to them.</param>
+/// <param name="HasOpenEvaluation">True while the evaluation is open.</param>
 /// <param name="HasMinutes">True if there are minutes that they may read.</param>
 /// <param name="Mail">Whether their e-mails arrived.</param>
 public sealed record OwnRegistrationModel(
-    ActivityView Activity, RegistrationView Registration, string Code, bool IsAsked, bool HasMinutes, MailTrouble Mail);
+    ActivityView Activity, RegistrationView Registration, string Code, bool HasOpenEvaluation, bool HasMinutes, MailTrouble Mail)
+{
+    /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
+    public bool IsAsked => HasOpenEvaluation && Registration.State is RegistrationState.Registered or RegistrationState.Attended;
+
+    /// <summary>True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any more.</summary>
+    public bool IsOverWithoutThem(DateTimeOffset now) => Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
+        && (Activity.State is ActivityState.Held or ActivityState.Reported || (Activity.State != ActivityState.Postponed && Activity.Ends <= now));
+}
 
 /// <summary>The model of the minutes page for a participant.</summary>
 /// <param name="Activity">The activity.</param>

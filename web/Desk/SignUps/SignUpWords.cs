@@ -59,6 +59,13 @@ internal static class SignUpWords
         public string RatherOverTheNet => words["Jeg vil heller være med på nett", "Eg vil heller vere med på nett"];
         public string RatherInTheRoom => words["Jeg vil heller komme til lokalet", "Eg vil heller kome til lokalet"];
         public string KeepMySeat => words["Behold plassen som den er", "Behald plassen som han er"];
+        public string KeepWaiting => words["Jeg vil fortsatt stå på venteliste", "Eg vil framleis stå på venteliste"];
+        public string LeavingTheQueueMeans => words["Da står du ikke lenger på ventelista.", "Då står du ikkje lenger på ventelista."];
+        public string OtherwiseNothingChanges => words["Svarer du ikke, er du fortsatt påmeldt.", "Svarer du ikkje, er du framleis påmeld."];
+        public string OtherwiseSignedOff => words["Svarer du ikke, blir du meldt av.", "Svarer du ikkje, blir du meld av."];
+        public string ActivityIsOver => words["Aktiviteten er over.", "Aktiviteten er over."];
+        public string NotTickedOff => words[
+            "Var du med, og trenger et bevis? Si fra til dem som arrangerte.", "Var du med, og treng eit bevis? Sei frå til dei som arrangerte."];
         public string ICannotCome => words["Jeg kan ikke komme", "Eg kan ikkje kome"];
         public string KeepThisPage => words[
             "Ta vare på denne lenken. Med den kan du endre, melde deg av eller slette det vi har om deg.",

@@ -1,0 +1,35 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Attention;
+using NetworkBackend.Web.Desk.SignUps;
+
+namespace NetworkBackend.Tests.Desk;
+
+public class OpeningAPrivateLinkAfterwards
+{
+    private static readonly DateTimeOffset ends = new(2027, 1, 12, 19, 0, 0, TimeSpan.Zero);
+
+    private static OwnRegistrationModel Page(ActivityState activity, RegistrationState registration) => new(
+        new(
+            new("act-1"), 1, activity, new("sagatun"),
+            new(ActivityKind.Gathering, "Kaffe", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []), ActivityFormat.Physical,
+            ends.AddHours(-2), ends, null, [], [], [], SeatRules.Usual, null, default, default, 0, default, false),
+        new(new("reg-1"), 1, registration, AttendanceMode.Physical, 1, null, null, null, null, SeatCause.Free, null, null),
+        "code", HasOpenEvaluation: true, HasMinutes: false, MailTrouble.None);
+
+    [Theory]
+    [InlineData(RegistrationState.Attended, true)]
+    [InlineData(RegistrationState.Registered, true)]
+    [InlineData(RegistrationState.Waitlisted, false)]
+    [InlineData(RegistrationState.Cancelled, false)]
+    public void asks_only_those_with_a_seat_how_it_was(RegistrationState registration, bool isAsked) =>
+        Assert.Equal(isAsked, Page(ActivityState.Held, registration).IsAsked);
+
+    [Theory]
+    [InlineData(ActivityState.Full, RegistrationState.Waitlisted, -1, false)]
+    [InlineData(ActivityState.Full, RegistrationState.Waitlisted, 0, true)]
+    [InlineData(ActivityState.Held, RegistrationState.Registered, -1, true)]
+    [InlineData(ActivityState.Held, RegistrationState.Attended, 1, false)]
+    [InlineData(ActivityState.Postponed, RegistrationState.Registered, 1, false)]
+    public void says_that_it_is_over_instead_of_promising_a_seat(ActivityState activity, RegistrationState registration, int hoursAfter, bool isOver) =>
+        Assert.Equal(isOver, Page(activity, registration).IsOverWithoutThem(ends.AddHours(hoursAfter)));
+}
