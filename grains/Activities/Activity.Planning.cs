@@ -75,7 +75,7 @@ internal sealed partial record Activity
             Welcome = welcome, MovedFrom = Facts.MovedFrom };
         var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
         return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now)
-            ?? CannotChangeTo(facts, seats, rules, invite) ?? AnnounceActivity.OutOfScope(by, this, facts.Profile)) is { } no ? no
+            ?? CannotChangeTo(facts, seats, rules, invite) ?? AnnounceActivity.OutOfScope(by, this, facts)) is { } no ? no
             : Changes(facts, seats, rules, invite, now);
     }
 

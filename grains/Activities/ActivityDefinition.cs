@@ -33,7 +33,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         "facts.programme.title", "facts.programme.track", "facts.programme.room", "facts.programme.speakers.role",
         "programme.title", "programme.track", "programme.room", "programme.speakers.role", "reason");
 
-    public int SnapshotForm => 2;
+    public int SnapshotForm => 3;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 

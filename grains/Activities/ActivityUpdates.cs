@@ -21,13 +21,8 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     /// </summary>
     public async Task BringInLine(ActivityId id, string stream, Activity of, long version, AnnounceActivity announcement)
     {
-        // All of them: the activity can have been unlisted and listed again since the last delivery.
-        foreach (var earlier in Enumerable.Range(0, of.TimesUnlisted).Select(it => ActivityAnnouncement.IdFor(id, it)))
-        {
-            await Withdraw(id, of, grains.Update(earlier), Step($"hide-{earlier}"));
-        }
-
-        if (!of.IsListed)
+        var earlier = await WithdrawEarlier(id, of, Step);
+        if (!of.IsListed || earlier.Any(IsWithdrawnByStaff))
         {
             return;
         }
@@ -39,7 +34,8 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
             return;
         }
 
-        var others = of.Organisers.Skip(1).ToImmutableArray();
+        var refusing = earlier.SelectMany(it => it.Centres).Where(it => it.Consent == ConsentState.Withdrawn).Select(it => it.Id).Except(announcement.Joined);
+        var others = of.Organisers.Skip(1).Except(refusing).ToImmutableArray();
         var consents = there.Centres.ToImmutableDictionary(it => it.Id, it => it.Consent);
         foreach (var centre in announcement.Left.Except(others).Where(it => consents.GetValueOrDefault(it) == ConsentState.Accepted))
         {
@@ -68,13 +64,29 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     /// <summary>The beginning of the ids of commands to the current announcement.</summary>
     private static string CommandsOf(ActivityId id, Activity of) => of.TimesUnlisted == 0 ? $"{id}:announce" : $"{id}:announce-{of.TimesUnlisted}";
 
-    private async Task Withdraw(ActivityId id, Activity of, IUpdateGrain update, Command command)
+    /// <summary>
+    /// Withdraws the announcements from before the activity was unlisted, and returns them as they were. All of them: it can have been unlisted and listed
+    /// again since the last delivery.
+    /// </summary>
+    private async Task<List<UpdateView>> WithdrawEarlier(ActivityId id, Activity of, Func<string, Command> step)
     {
-        if ((await update.Get(Caller.System, CancellationToken.None)).Value is { State: not UpdateState.Withdrawn })
+        List<UpdateView> earlier = [];
+        foreach (var update in Enumerable.Range(0, of.TimesUnlisted).Select(it => grains.Update(ActivityAnnouncement.IdFor(id, it))))
         {
-            Check(id, await update.Withdraw(command, new AnnouncementWords(of.Facts!.Profile.Language).IsUnlisted, CancellationToken.None));
+            var there = (await update.Get(Caller.System, CancellationToken.None)).Value;
+            earlier.AddRange(there is null ? [] : [there]);
+            if (there is { State: not UpdateState.Withdrawn })
+            {
+                var reason = new AnnouncementWords(of.Facts!.Profile.Language).IsUnlisted;
+                Check(id, await update.Withdraw(step($"hide-{there.Id}"), reason, CancellationToken.None));
+            }
         }
+
+        return earlier;
     }
+
+    private static bool IsWithdrawnByStaff(UpdateView update) =>
+        update.State == UpdateState.Withdrawn && Activity.Languages.All(it => update.Reason != new AnnouncementWords(it).IsUnlisted);
 
     /// <summary>The existing update, or a new draft; null if it could not be created.</summary>
     private async Task<UpdateView?> Draft(ActivityId id, string stream, Activity of, IUpdateGrain update)

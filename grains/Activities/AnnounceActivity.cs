@@ -26,11 +26,13 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
     }
 
     /// <summary>
-    /// Why the caller may not change the words of the announcement; null if they may, or if it keeps them. The place does not count: like the time, the format
-    /// and the organisers it always reaches the announcement, so that nobody comes to the wrong one.
+    /// Why the caller may not change the words of the announcement, or cause a new one by listing the activity again; null if they may, or do neither. The
+    /// place does not count: like the time, the format and the organisers it always reaches the announcement, so that nobody comes to the wrong one.
     /// </summary>
-    public static Refusal? OutOfScope(Caller by, Activity before, ActivityProfile after) =>
-        !before.IsAnnounced || by.MayPublishUpdates() || WordsOf(before.Facts!.Profile) == WordsOf(after) ? null : UpdateRefusals.PublishOutOfScope;
+    public static Refusal? OutOfScope(Caller by, Activity before, ActivityFacts after) =>
+        before.IsAnnounced && !by.MayPublishUpdates()
+            && (WordsOf(before.Facts!.Profile) != WordsOf(after.Profile) || (before.Facts.IsUnlisted && !after.IsUnlisted))
+            ? UpdateRefusals.PublishOutOfScope : null;
 
     private static (string, string?, string, ActivityKind, string?, NetworkId?, string) WordsOf(ActivityProfile it) =>
         (it.Title, it.Summary, it.Language, it.Kind, it.Url, it.Network, string.Join(' ', it.Topics));

@@ -94,6 +94,18 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         }
     }
 
+    [Fact]
+    public async Task is_listed_again_only_by_a_key_that_may_publish_updates()
+    {
+        var centre = await gateway.Centre();
+        var id = await Publish(centre, "Dialogcafé", listed: null);
+        var key = await gateway.KeyFor(centre, "editor", "activities.write");
+
+        (await key.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+
+        (await key.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(403);
+    }
+
     private async Task<string> Publish(string owner, string title, bool? listed)
     {
         object plan = new

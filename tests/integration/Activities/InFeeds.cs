@@ -132,6 +132,33 @@ public class InFeeds
     }
 
     [Fact]
+    public async Task keeps_what_staff_withdrew_when_it_is_listed_again()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
+        await Arranged(silo, conference);
+        async Task<UpdateView?> ListedAgain(int time)
+        {
+            foreach (var isUnlisted in new[] { true, false })
+            {
+                var changed = await There(silo).Change(Does(Sagatun), null, new(null, null, null, null, null, null) { IsUnlisted = isUnlisted }, none);
+                Assert.True(changed.Succeeded);
+            }
+
+            Assert.True(await silo.Grains.Teller($"activity/a:{id}").Tell(none));
+            return (await silo.Grains.Update(ActivityAnnouncement.IdFor(id, time)).Get(Caller.System, none)).Value;
+        }
+
+        Assert.True((await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded);
+        var second = (await ListedAgain(1))!;
+        Assert.Equal(UpdateState.Published, second.State);
+        Assert.DoesNotContain(second.Centres, it => it.Id == Kbt);
+
+        Assert.True((await silo.Grains.Update(second.Id).Withdraw(Does(Sagatun), "Feil", none)).Succeeded);
+        Assert.Null(await ListedAgain(2));
+    }
+
+    [Fact]
     public async Task does_not_put_a_name_back_that_was_taken_off_by_hand()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
