@@ -71,9 +71,9 @@ internal sealed partial class ActivityGrain
     /// <summary>Refuses a row with another name. Somebody who only has a new surname is no sign that the ids of other rows have moved.</summary>
     private Outcome<RegistrationView> OtherName(Registration there, Registrant who, NewRegistration sent)
     {
-        var (refused, now) = (Refused(ActivityRefusals.OtherName, there, who), registrants.Sent(sent));
-        var isRenamed = who.Sent is { } before && Contact.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!)
-            && (now.IsReachedLike(before) || !now.HasContactToCompare(before));
+        var refused = Refused(ActivityRefusals.OtherName, there, who);
+        var isRenamed = who.Sent is { } before && registrants.Sent(sent).IsReachedLike(before)
+            && Contact.HasSameFirstName(who.Details!.Name!, sent.Details!.Name!);
         return refused with { Value = refused.Value! with { HasOtherId = !isRenamed } };
     }
 

@@ -46,9 +46,6 @@ internal sealed record SentParticipant(
     public bool IsReachedLike(SentParticipant other) =>
         (Email != Nothing && Email == other.Email) || (Phone != Nothing && Phone == other.Phone);
 
-    /// <summary>True if both have an e-mail address, or both a telephone number.</summary>
-    public bool HasContactToCompare(SentParticipant other) => (Email != Nothing && other.Email != Nothing) || (Phone != Nothing && other.Phone != Nothing);
-
     /// <summary>Those of the current details that are still as they were sent.</summary>
     /// <param name="details">The current details.</param>
     /// <param name="now">Their digests.</param>

@@ -263,7 +263,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
     [Theory]
     [InlineData("Kari Lund", "kari@example.org", "kari@example.org", 200)]
-    [InlineData("Kari Lund", null, null, 200)]
+    [InlineData("Kari Lund", null, null, 409)]
     [InlineData("Kari Lund", "kari@example.org", "lund@example.org", 409)]
     [InlineData("Per Berg", "berg@example.org", "berg@example.org", 409)]
     public async Task corrects_the_rows_below_somebody_who_only_has_a_new_surname(string name, string? emailBefore, string? email, int below)
