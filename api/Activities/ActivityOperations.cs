@@ -8,7 +8,7 @@ internal static class ActivityOperations
 {
     private static readonly Access editorsOfOwner = Access.Of(Role.Editor, "the activity's owner");
     private static readonly Access editorsOfOrganisers = Access.Of(Role.Editor, "a centre that arranges the activity");
-    private static readonly Access editorsOfOrganisersOrPartners = Access.Of(Role.Editor, "a centre that arranges the activity, or a partner that co-organises");
+    private static readonly Access editorsOfOrganisersOrPartners = Access.Of(Role.Editor, "a centre or partner that organises the activity");
     private static readonly Access editorsOfInvited = Access.Of(Role.Editor, "the centre that was asked");
     private static readonly Access editorsOfOrganisersOrOneself = Access.Of(Role.Editor, "a centre that arranges the activity") with { Oneself = true };
 
@@ -24,7 +24,7 @@ internal static class ActivityOperations
     public static Operation ChangeActivity { get; } = Operation.Change(
         "changeActivity", "Changes an activity, invites more centres, or adds seats.", "activities.write").For(editorsOfOrganisers);
     public static Operation AcceptActivity { get; } = Operation.Write(
-        "acceptActivity", "Accepts an invitation to arrange an activity, or a change that another organiser made.",
+        "acceptActivity", "Accepts an invitation to organise an activity, or a change that another organiser made.",
         "activities.write").For(editorsOfInvited);
     public static Operation LeaveActivity { get; } = Operation.Write(
         "leaveActivity", "Declines an invitation to arrange an activity, or withdraws a centre from it.", "activities.write").For(editorsOfInvited);

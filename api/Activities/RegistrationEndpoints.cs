@@ -64,7 +64,7 @@ internal static class RegistrationEndpoints
     /// <summary>A key that may not read registrations gets back what it sent, and nothing that is stored about the person.</summary>
     private static Outcome<RegistrationView> WithinScopes(Outcome<RegistrationView> outcome, Caller by, RegistrantDetails sent) =>
         ActivityOperations.ListRegistrations.IsWithin(by) || outcome.Value is not { Details: not null } it ? outcome
-            : outcome with { Value = it with { Details = outcome.Succeeded ? sent : null, Repeats = [] } };
+            : outcome with { Value = it with { Details = outcome.Succeeded ? sent : null, Organisation = null, Repeats = [] } };
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own, so a repeated request changes nothing
