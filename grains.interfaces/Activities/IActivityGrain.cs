@@ -119,8 +119,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("erase-entry")] Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Returns the code of a participant's private link, to give it to them again. For organisers who see the participant's details.</summary>
-    [Alias("private-code")] Task<Outcome<string>> PrivateCode(Caller by, RegistrationId id, CancellationToken cancellation);
+    /// <summary>Returns the code of a participant's private link, and records who saw it. For organisers who see the participant's details.</summary>
+    [Alias("show-private-link")] Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
 
     /// <summary>Returns the number of participants from each organisation, until that is erased. For organisers.</summary>
     [Alias("origins")] Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation);

@@ -151,6 +151,9 @@ internal sealed partial record Activity
         (ForOrganisers(by) ?? (!IsPublic ? ActivityRefusals.NotConfirmed : string.IsNullOrWhiteSpace(text) ? ActivityRefusals.NoMessage : null)) is { } refusal
             ? refusal : new ActivityMessageSent(textHash, now);
 
+    /// <summary>Records that an organiser sees a private link, each time. Not for partners: the link shows more than they sent.</summary>
+    public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) => ForOrganisers(by) is { } refusal ? refusal : new PrivateLinkShown(id);
+
     public Activity With(ActivityEvent change) => change switch
     {
         ActivityProposed it => None with

@@ -71,6 +71,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         ActivityMessageSent => $"sent a message to the participants of the activity {id}",
         DoorLinkMade => $"made a link for the door of the activity {id}",
         DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
+        PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
 
@@ -93,7 +94,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     {
         OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
         OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
-        Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn => happened.After.Organisers,
+        Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown => happened.After.Organisers,
         _ => happened.After.Parties,
     };
 

@@ -28,6 +28,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(ActivityMessageSent), "activity.message_sent")]
 [JsonDerivedType(typeof(DoorLinkMade), "activity.door_link_made")]
 [JsonDerivedType(typeof(DoorLinkWithdrawn), "activity.door_link_withdrawn")]
+[JsonDerivedType(typeof(PrivateLinkShown), "activity.private_link_shown")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -137,6 +138,9 @@ internal sealed record DoorLinkMade(DoorKey Key) : ActivityEvent;
 
 /// <summary>The link for the door was withdrawn.</summary>
 internal sealed record DoorLinkWithdrawn : ActivityEvent;
+
+/// <summary>An organiser saw a participant's private link. It changes nothing, but what is done with the link looks like the participant's own act.</summary>
+internal sealed record PrivateLinkShown(RegistrationId Registration) : ActivityEvent;
 
 /// <summary>The new state of one registration.</summary>
 /// <param name="Registration">The registration's id.</param>

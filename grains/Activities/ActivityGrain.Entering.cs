@@ -117,22 +117,17 @@ internal sealed partial class ActivityGrain
         return View(Journal.Durable, Journal.Durable.State.Seats.Find(id)!);
     }
 
-    public async Task<Outcome<string>> PrivateCode(Caller by, RegistrationId id, CancellationToken cancellation)
+    public async Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation)
     {
-        // Not for partners: the link shows more than they sent.
-        var (who, _, refusal) = await LookForDetails(by, id, cancellation);
-        if ((NotForOrganiser(by) ?? refusal ?? (who is { IsEntered: true } ? null : ActivityRefusals.NotEntered)) is { } no)
+        var (who, _, refusal) = await LookForDetails(command.By, id, cancellation);
+        if ((refusal ?? (who is { IsEntered: true } ? null : ActivityRefusals.NotEntered)) is { } no)
         {
             return no;
         }
 
         var code = registrants.PrivateCode(id);
-        if (PrivateLink.PersonOf(code) is var link && link != who!.Person && link != who.Link)
-        {
-            await store.Write([Registrants.Join(id, link)], Clock.Now(), cancellation);
-        }
-
-        return code;
+        AppendExtras extras = new([], [Registrants.Join(id, PrivateLink.PersonOf(code))]);
+        return (await Record(command, it => it.ShowPrivateLink(command.By, id), extras, cancellation)).Select(_ => code);
     }
 
     public async Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation)

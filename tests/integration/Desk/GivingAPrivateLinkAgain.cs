@@ -22,13 +22,17 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/folk");
         Assert.DoesNotContain(code, organiser.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
-        await organiser.Follow("Vis personens egen lenke");
+        await organiser.Press("Vis personens egen lenke");
         Assert.EndsWith($"/pamelding/{id}/{code}", organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value"), StringComparison.Ordinal);
+        var registration = organiser.Page.QuerySelector("[name=hvem]")!.GetAttribute("value");
+        var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit");
+        Assert.Contains($"saw the private link of {registration}", history.IsStatus(200).Json.ToString(), StringComparison.Ordinal);
 
         using var joined = await Visitor.For(gateway, later);
         await joined.Open($"/desk/{later}");
         await joined.Press("Ja, vi er med og arrangerer");
-        await joined.Open(organiser.Address.Replace($"/desk/{centre}/", $"/desk/{later}/", StringComparison.Ordinal));
+        await joined.Open($"/desk/{later}/aktiviteter/{id}/folk");
+        await joined.Press("Meld av", ("knapp", "privat"));
         Assert.Contains("Hvem kommer?", joined.Text, StringComparison.Ordinal);
         Assert.DoesNotContain(code, joined.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
     }

@@ -108,7 +108,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         new("changeDoorList", "POST", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, Change) { NeedsRecentSignIn = true },
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => Show(it, null, cancellation);
+
+    private async Task<DeskResponse> Show(DeskRequest it, (RegistrationId Of, string Code)? privateLink, CancellationToken cancellation)
     {
         if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).Get(it.By, cancellation)).Value is not { } activity)
         {
@@ -134,8 +136,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             IsTheDay = IsTheDay(activity, it.At.Site.Now),
             Door = await grains.Activity(id).DoorLink(it.By, cancellation),
             Day = DayOf(it, activity),
-            PrivateLink = RegistrationId.TryFrom(it.Query["lenke"], out var whose)
-                && (await grains.Activity(id).PrivateCode(it.By, whose, cancellation)).Value is { } code ? (whose, code) : null,
+            PrivateLink = privateLink,
         };
         return await renderer.Desk<AttendanceListPage>(it.At, door);
     }
@@ -160,6 +161,12 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         }
 
         var activity = grains.Activity(id);
+        if (it.Text("knapp") == "privat" && RegistrationId.TryFrom(it.Text("hvem"), out var whose))
+        {
+            var shown = await activity.ShowPrivateLink(it.Command(), whose, cancellation);
+            return shown.Succeeded ? await Show(it, (whose, shown.Value), cancellation) : await Show(it.With(shown.Refusal), cancellation);
+        }
+
         var day = HoursForm.Day(it.Query["dag"].ToString());
         var refusal = it.Text("knapp") switch
         {
