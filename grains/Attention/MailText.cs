@@ -42,7 +42,7 @@ internal static class MailText
         return ($"{name}: {news}", text.ToString());
     }
 
-    /// <summary>What to do about a hearing. Its title says only what the ministry asks; other titles are those of what is to be done.</summary>
+    /// <summary>What to do, where the title does not say it: that of a hearing says only what the ministry asks.</summary>
     private static string StepOf(string task, bool isNynorsk) => (task, isNynorsk) switch
     {
         (WaitingTypes.Hearing, false) => "Vil dere svare på høringen? ",
@@ -63,12 +63,14 @@ internal static class MailText
         (WaitingTypes.Sending, true) => "Send høyringssvaret: ",
         (WaitingTypes.Submission, false) => "Lag det ferdige høringssvaret: ",
         (WaitingTypes.Submission, true) => "Lag det ferdige høyringssvaret: ",
+        (WaitingTypes.Reshaped, false) => "Se hva som er endret i aktiviteten: ",
+        (WaitingTypes.Reshaped, true) => "Sjå kva som er endra i aktiviteten: ",
         _ => "",
     };
 
-    /// <summary>Invitations are answered in the list of tasks itself.</summary>
+    /// <summary>Invitations and changes of activities are answered in the list of tasks itself.</summary>
     private static string AddressOf(OrganisationId organisation, WaitingTask task) =>
-        task.Type == WaitingTypes.Invitation ? $"/desk/{organisation}" : task.AddressFor(organisation);
+        task.Type is WaitingTypes.Invitation or WaitingTypes.Reshaped ? $"/desk/{organisation}" : task.AddressFor(organisation);
 
     private static string OnOneLine(string title) => string.Join(' ', title.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -88,6 +88,13 @@ public class MovingAnActivity(RunningGateway gateway)
         Assert.All(
             [Changed, "Begynner onsdag 21. januar 2099 kl. 18. Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"],
             it => Assert.Contains(it, partner.Text, StringComparison.Ordinal));
+
+        // Nobody dismisses a change that they were not shown.
+        await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await owner.Press("Den får nytt tidspunkt", ("grunn", "Stengt vei"), ("fra", "2099-01-22T18:00"));
+        await owner.Press("Gjør endringen");
+        await partner.Press("Greit");
+        Assert.Contains("Stengt vei", partner.Text, StringComparison.Ordinal);
         await partner.Press("Greit");
         Assert.DoesNotContain(Changed, partner.Text, StringComparison.Ordinal);
 

@@ -104,6 +104,11 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         var activity = grains.Activity(id);
         var said = it.Text("svar") is "ja" or "lest" ? it.Text("svar") : "nei";
+        if (said == "lest" && (await activity.Get(it.By, cancellation)).Value?.Revision != it.Number("versjon"))
+        {
+            return DeskResponse.To(it.At.Home); // changed again since the page was shown, so the task stays
+        }
+
         var answer = said != "nei" ? await activity.Accept(it.Command(), it.Organisation, cancellation)
             : await activity.Leave(it.Command(), it.Organisation, cancellation);
         return answer.Succeeded ? DeskResponse.To(it.At.Home, said == "lest" ? null : said) : await List(it.With(answer.Refusal), cancellation);
