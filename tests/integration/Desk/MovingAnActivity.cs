@@ -62,6 +62,12 @@ public class MovingAnActivity(RunningGateway gateway)
         Assert.DoesNotContain("Behold plassen", visitor.Text, StringComparison.Ordinal);
         await visitor.Press("Jeg vil fortsatt stå på venteliste");
         Assert.Contains("Du står på venteliste.", visitor.Text, StringComparison.Ordinal);
+
+        await organiser.Open($"{path}/endre");
+        await organiser.Press("Den blir avlyst", ("grunn", "Mer snø"));
+        await organiser.Press("Avlys aktiviteten");
+        await organiser.Open($"{path}/folk");
+        Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -46,8 +46,11 @@ public sealed record AttendanceListModel(
     /// <summary>False if the installation sends no e-mail.</summary>
     public bool HasMail { get; init; }
 
-    /// <summary>Those with a seat, and those who wait and have to answer a change.</summary>
-    private IEnumerable<RegistrationView> ToTell => Seated.Concat(Waiting.Where(it => it.ChooseUntil is not null));
+    /// <summary>True if it is postponed or cancelled.</summary>
+    public bool IsHalted => Activity.State is ActivityState.Postponed or ActivityState.Cancelled;
+
+    /// <summary>Those with a seat, and those who wait if it was changed.</summary>
+    private IEnumerable<RegistrationView> ToTell => Seated.Concat(Waiting.Where(it => IsHalted || it.ChooseUntil is not null));
 
     /// <summary>Those of them whom a message does not reach.</summary>
     public IEnumerable<RegistrationView> ToRing =>

@@ -61,8 +61,9 @@ internal static class SignUpWords
         public string KeepMySeat => words["Behold plassen som den er", "Behald plassen som han er"];
         public string KeepWaiting => words["Jeg vil fortsatt stå på venteliste", "Eg vil framleis stå på venteliste"];
         public string LeavingTheQueueMeans => words["Da står du ikke lenger på ventelista.", "Då står du ikkje lenger på ventelista."];
-        public string OtherwiseNothingChanges => words["Svarer du ikke, er du fortsatt påmeldt.", "Svarer du ikkje, er du framleis påmeld."];
-        public string OtherwiseSignedOff => words["Svarer du ikke, blir du meldt av.", "Svarer du ikkje, blir du meld av."];
+        public string OtherwiseNothingChanges => words["Svarer du ikke, er du fortsatt påmeldt.", "Svarar du ikkje, er du framleis påmeld."];
+        public string OtherwiseStillWaiting => words["Svarer du ikke, står du fortsatt på venteliste.", "Svarar du ikkje, står du framleis på venteliste."];
+        public string OtherwiseSignedOff => words["Svarer du ikke, blir du meldt av.", "Svarar du ikkje, blir du meld av."];
         public string ActivityIsOver => words["Aktiviteten er over.", "Aktiviteten er over."];
         public string NotTickedOff => words[
             "Var du med, og trenger et bevis? Si fra til dem som arrangerte.", "Var du med, og treng eit bevis? Sei frå til dei som arrangerte."];
