@@ -206,10 +206,18 @@ public class InFeeds
 
     private static IActivityGrain There(SiloHost silo) => silo.Grains.Activity(id);
 
-    private static async Task<UpdateView> Update(SiloHost silo) => (await silo.Grains.Update(told).Get(Caller.System, none)).Value!;
+    /// <summary>A command waits only two seconds for its announcement, which is too little on a busy machine.</summary>
+    private static Task Delivered(SiloHost silo) => Waiting.Until(() => silo.Grains.Teller($"activity/a:{id}").Tell(none));
+
+    private static async Task<UpdateView> Update(SiloHost silo)
+    {
+        await Delivered(silo);
+        return (await silo.Grains.Update(told).Get(Caller.System, none)).Value!;
+    }
 
     private static async Task IsWith(SiloHost silo, params OrganisationId[] centres)
     {
+        await Delivered(silo);
         foreach (var centre in new[] { Sagatun, Kbt, Varres, Bikuben })
         {
             Assert.Equal(centres.Contains(centre) ? 1 : 0, await Times(silo, FeedId.OfCentre(centre)));
@@ -226,6 +234,7 @@ public class InFeeds
     {
         await Proposed(silo, activity);
         Assert.True((await There(silo).Confirm(Does(Sagatun), null, none)).Succeeded);
+        await Delivered(silo);
     }
 
     private static async Task Proposed(SiloHost silo, NewActivity activity)
