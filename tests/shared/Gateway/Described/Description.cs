@@ -125,7 +125,8 @@ internal sealed class Description
             return []; // whatever a probe sends along, it wants to know how the process is
         }
 
-        var query = sent.Address.Split('?') is [_, var text] ? text.Split('&').Select(it => it.Split('=')[0]).Where(it => !TrackingParameters.Is(it)) : [];
+        var query = sent.Address.Split('?') is [_, var text] ? text.Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Select(it => it.Split('=')[0]).Where(it => !TrackingParameters.Is(it)) : [];
         var known = operation.Operation.TryGetProperty("parameters", out var parameters)
             ? parameters.EnumerateArray().Where(it => it.GetProperty("in").GetString() == "query").Select(it => it.GetProperty("name").GetString()!)
             : [];
