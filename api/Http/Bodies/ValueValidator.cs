@@ -8,6 +8,8 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// <summary>Validates a single text, number or boolean.</summary>
 internal static class ValueValidator
 {
+    private const string NotUnicode = "is not valid Unicode: it has an unpaired surrogate";
+
     /// <summary>The error, or null.</summary>
     public static string? Error(JsonElement value, JsonTypeInfo type)
     {
@@ -16,7 +18,7 @@ internal static class ValueValidator
         {
             if (!TryText(value, out var text))
             {
-                return "is not valid Unicode: it has an unpaired surrogate";
+                return NotUnicode;
             }
 
             if (text.Contains('\0', StringComparison.Ordinal))
@@ -33,6 +35,12 @@ internal static class ValueValidator
             {
                 return Wanted(wanted);
             }
+        }
+
+        // What an endpoint validates itself, such as the rows of a list, is read before that for the request's fingerprint.
+        if (wanted == typeof(JsonElement) && !IsUnicode(value))
+        {
+            return NotUnicode;
         }
 
         try
@@ -60,6 +68,14 @@ internal static class ValueValidator
             return false;
         }
     }
+
+    private static bool IsUnicode(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Object => value.EnumerateObject().All(it => TryName(it, out _) && IsUnicode(it.Value)),
+        JsonValueKind.Array => value.EnumerateArray().All(IsUnicode),
+        JsonValueKind.String => TryText(value, out _),
+        _ => true,
+    };
 
     private static bool TryText(JsonElement value, [NotNullWhen(true)] out string? text)
     {

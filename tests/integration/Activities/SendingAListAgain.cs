@@ -327,6 +327,19 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal("91234507", (await editor.Get(place)).Text("phone"));
     }
 
+    [Theory]
+    [InlineData("""{ "mode": "physical", "name": "Anne \ud83d" }""")]
+    [InlineData("""{ "\ud83d": ["physical"] }""")]
+    public async Task names_the_row_with_half_an_emoji(string row)
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        using StringContent body = new($$"""{ "registrations": [{{row}}] }""", null, "application/json");
+
+        var refused = (await editor.Send("POST", $"{there}/registrations/list", body)).IsProblem(400, "body.invalid");
+
+        Assert.Contains("$.registrations[0]", refused.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task refuses_a_partner_somebody_whom_it_could_not_find_again()
     {
