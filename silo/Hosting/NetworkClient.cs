@@ -13,7 +13,7 @@ public static class NetworkClient
     /// <param name="silos">Names or IP addresses of silos with their gateway ports. A name can stand for several silos.</param>
     public static void AddNetworkClient(this IHostApplicationBuilder builder, ImmutableArray<SiloName> silos)
     {
-        builder.Services.TryAddSingleton(TimeProvider.System);
+        builder.Services.TryAddSingleton(ProcessClock.Current);
         OrleansHosting.UseClient(builder, silos);
     }
 }

@@ -98,7 +98,7 @@ public static class NetworkSilo
     /// <summary>Registers the silo's services. <see cref="Run"/> runs the host; call <see cref="Begin"/> after it has started.</summary>
     public static void AddNetworkSilo(this IHostApplicationBuilder builder, SiloSettings settings)
     {
-        builder.Services.TryAddSingleton(TimeProvider.System);
+        builder.Services.TryAddSingleton(ProcessClock.Current);
         builder.Services.AddSingleton(settings).AddSingleton(settings.Fetching);
         builder.Services.AddNetworkStorage(settings.Storage).AddNetworkGrains();
         builder.Services.AddSingleton<KeySecrets>()

@@ -12,8 +12,8 @@ internal sealed class OptionReader
 {
     private const string Prefix = "NETWORK_";
 
-    // Read by FailurePoint, in builds that have it.
-    private const string FailurePoint = "NETWORK_FAILURE_POINT";
+    // Read by FailurePoint and ProcessClock, in builds that have them.
+    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS"];
 
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
 
@@ -62,7 +62,7 @@ internal sealed class OptionReader
         foreach (var name in environment.Keys.Cast<string>().Where(it => it.StartsWith(Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal))
         {
             var option = All.FirstOrDefault(it => it.Variable == name);
-            if (option is null && !IsFailurePoint(name))
+            if (option is null && !IsOfTestBuilds(name))
             {
                 throw new SiloRefusedException($"Unknown environment variable '{name}'; docs/configuration.md lists all options.");
             }
@@ -120,10 +120,10 @@ internal sealed class OptionReader
         return options;
     }
 
-    private static bool IsFailurePoint(string name) =>
+    private static bool IsOfTestBuilds(string name) =>
 #if FAILURE_POINTS
-        name == FailurePoint;
+        ofTestBuilds.Contains(name);
 #else
-        name == FailurePoint ? throw new SiloRefusedException($"{FailurePoint} works in test builds only.") : false;
+        ofTestBuilds.Contains(name) ? throw new SiloRefusedException($"{name} works in test builds only.") : false;
 #endif
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
@@ -47,9 +48,15 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     public Task<Server> Start() => Start(Server.Program);
 
     /// <summary>Starts a program of another build.</summary>
-    public async Task<Server> Start(string program)
+    public Task<Server> Start(string program) => Start(program, withoutLimits);
+
+    /// <summary>Starts it with its clock at another time.</summary>
+    public Task<Server> StartAt(DateTimeOffset now) =>
+        Start(Server.Program, new(withoutLimits) { ["NETWORK_CLOCK_STARTS"] = now.ToString("O", CultureInfo.InvariantCulture) });
+
+    private async Task<Server> Start(string program, Dictionary<string, string> environment)
     {
-        var server = Server.BeginOf(program, [.. Places, "--port", "0", "--empty"], withoutLimits);
+        var server = Server.BeginOf(program, [.. Places, "--port", "0", "--empty"], environment);
         await server.Started();
         return server;
     }

@@ -45,6 +45,13 @@ internal static partial class GoldenAnswers
         return $"{{\n{string.Join(",\n", answers.Select(it => $"{JsonSerializer.Serialize(it.Key)}: {it.Value.ToJsonString(readable)}"))}\n}}\n";
     }
 
+    /// <summary>
+    /// When a release gave its answers: just after its last event. Later, offers of seats run out and opening hours grow old, and the same data has other ones.
+    /// </summary>
+    public static DateTimeOffset TimeOf(Release release, string variant = "") =>
+        JsonNode.Parse(File.ReadAllText(release.Answers(Operator, variant)))!["/v1/audit?limit=100"]!["body"]!["items"]![0]!["at"]!
+            .GetValue<DateTimeOffset>().AddSeconds(1);
+
     /// <summary>What is not answered as it was, a line each.</summary>
     public static async Task<string> Compare(Release release, Server server, string key, string variant = "")
     {

@@ -44,7 +44,7 @@ public class ReadingWhatAReleaseWrote
         await using var data = await GoldenData.Of(release, variant);
 
         Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
-        await using var server = await data.Home.Start();
+        await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
         Same(await GoldenAnswers.Compare(release, server, data.OperatorKey, variant));
     }
 
@@ -88,7 +88,7 @@ public class ReadingWhatAReleaseWrote
 
     private static async Task AnswersAsThen(string version, GoldenData data, Installation installation)
     {
-        await using var server = await installation.Start();
+        await using var server = await installation.StartAt(GoldenAnswers.TimeOf(new(version)));
         Same(await GoldenAnswers.Compare(new(version), server, data.OperatorKey));
         Assert.Equal(0, await server.Stop());
     }

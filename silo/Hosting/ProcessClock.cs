@@ -1,0 +1,25 @@
+#if FAILURE_POINTS
+using System.Globalization;
+
+#endif
+namespace NetworkBackend.Silo.Hosting;
+
+/// <summary>
+/// The clock of a server. In a test build, <c>NETWORK_CLOCK_STARTS</c> sets it to an instant at the start, so that data of an earlier release can be read
+/// before its deadlines have passed. Release builds always use the system's.
+/// </summary>
+internal static class ProcessClock
+{
+#if FAILURE_POINTS
+    public static TimeProvider Current { get; } = Environment.GetEnvironmentVariable("NETWORK_CLOCK_STARTS") is { Length: > 0 } instant
+        ? new Shifted(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture) - TimeProvider.System.GetUtcNow())
+        : TimeProvider.System;
+
+    private sealed class Shifted(TimeSpan by) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
+    }
+#else
+    public static TimeProvider Current => TimeProvider.System;
+#endif
+}
