@@ -65,11 +65,9 @@ public class RandomWebhooks
             {
                 clock.Now += TimeSpan.FromMinutes(20); // all that waits is due before long
                 await Task.Delay(200, none);
-                return addresses.All(it => Of(receiver, it).Any(told => told.Seq == last));
+                var told = addresses.Select(it => Of(receiver, it).Select(one => one.Seq).ToHashSet()).ToArray();
+                return told.All(it => it.Contains(last) && it.SetEquals(told[0]));
             });
-            await Waiting.Until(() => addresses.All(
-                it => Of(receiver, it).Select(told => told.Seq).Distinct().Count() == Of(receiver, addresses[0]).Concat(Of(receiver, addresses[1]))
-                    .Concat(Of(receiver, addresses[2])).Select(told => told.Seq).Distinct().Count()));
         }
         finally
         {
