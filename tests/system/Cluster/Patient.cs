@@ -12,6 +12,7 @@ namespace NetworkBackend.Tests.Cluster;
 internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outages)
     : DelegatingHandler(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
 {
+    private const string IdempotencyKey = "Idempotency-Key";
     private const string StillRuns = "idempotency.in_progress";
     private static readonly TimeSpan ForAll = TimeSpan.FromSeconds(100);
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(100);
@@ -24,6 +25,12 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
     {
         var address = request.RequestUri!;
         var began = Stopwatch.GetTimestamp();
+        if (request.Method != HttpMethod.Get && !request.Headers.Contains(IdempotencyKey))
+        {
+            // An attempt without an answer may have been carried out.
+            request.Headers.Add(IdempotencyKey, Guid.NewGuid().ToString("n"));
+        }
+
         for (var attempt = 0; ; attempt++)
         {
             var gateway = Volatile.Read(ref _gateway);
