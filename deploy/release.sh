@@ -41,8 +41,10 @@ fi
 [ -z "$(git status --porcelain -- ':!tests/Releases')" ] || { echo "Commit or undo your changes first: git status" >&2; exit 1; }
 [ -n "$(notes_in docs/releases.md "$version")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
 
-# The golden files: every later release has to read what this one writes.
-NETWORK_TEST_WRITE=1 dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long'
+# The golden files: every later release has to read what this one writes. Tests look for releases before they run, so only a second run reads the new one.
+golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')
+NETWORK_TEST_WRITE=1 "${golden[@]}"
+"${golden[@]}" --no-build
 git add "tests/Releases/$version"
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)

@@ -35,9 +35,11 @@ public class RememberingEveryEvent
     [Theory, MemberData(nameof(Versions))]
     public async Task knows_each_by_its_name(string version) => Assert.Empty((await Events(new(version))).Select(it => it.Type).Except(Known));
 
+    /// <summary>The hash of an event's texts belongs to the event log, which stores them beside it, and not to the event.</summary>
     [Theory, MemberData(nameof(Versions))]
     public async Task has_everything_that_each_had(string version) => Assert.Empty(
-        (await Events(new(version))).SelectMany(it => Differences.Of(it.Type, JsonNode.Parse(it.Payload), JsonNode.Parse(ReadAndWritten(it.Type, it.Payload))))
+        (await Events(new(version)))
+            .SelectMany(it => Differences.Of(it.Type, JsonNode.Parse(it.Payload), JsonNode.Parse(ReadAndWritten(it.Type, it.Payload)), "textsHash"))
             .Distinct());
 
     private static string ReadAndWritten(string type, string payload)
