@@ -31,7 +31,7 @@ spec:
           labelSelector: { matchLabels: { app: gateway } }
       containers:
         - name: gateway
-          image: network-backend:0.4.0
+          image: network-backend:0.5.0
           env:
             - { name: NETWORK_ROLE, value: api }
             - { name: NETWORK_SILOS, value: "silos:30000" }
