@@ -7,7 +7,7 @@ using NetworkBackend.Tests.Silo;
 namespace NetworkBackend.Tests.Site;
 
 /// <summary>A gateway with the demo network, and a browser. Debian's Chromium: Playwright downloads nothing.</summary>
-public sealed class SiteInABrowser : RunningGateway, IAsyncLifetime
+public class SiteInABrowser : RunningGateway, IAsyncLifetime
 {
     public const string Chromium = "/usr/bin/chromium";
 

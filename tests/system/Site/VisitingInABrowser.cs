@@ -5,7 +5,7 @@ using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Site;
 
-public partial class VisitingInABrowser(SiteInABrowser site) : IClassFixture<SiteInABrowser>
+public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixture<SiteInAnOrdinaryWeek>
 {
     /// <summary>Every kind of page with everything that can be on it, and what stands for a missing one.</summary>
     [BrowserFact, Trait("Size", "long")]

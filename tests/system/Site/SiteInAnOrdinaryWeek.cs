@@ -1,0 +1,18 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace NetworkBackend.Tests.Site;
+
+/// <summary>The demo network on a Tuesday morning without holidays. What the site lists depends on the day, and tests run at Christmas, too.</summary>
+public sealed class SiteInAnOrdinaryWeek : SiteInABrowser
+{
+    private static readonly DateTimeOffset tuesday = new(2026, 11, 3, 8, 0, 0, TimeSpan.Zero);
+
+    protected override void Add(IServiceCollection services) =>
+        services.Replace(ServiceDescriptor.Singleton<TimeProvider>(new Shifted(tuesday - TimeProvider.System.GetUtcNow())));
+
+    private sealed class Shifted(TimeSpan by) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
+    }
+}
