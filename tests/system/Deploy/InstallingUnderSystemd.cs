@@ -23,7 +23,7 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
 
         await machine.Do("systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump");
         Assert.Contains("network-backend-backup.timer", await machine.Do("systemctl list-timers --no-pager"), StringComparison.Ordinal);
-        await machine.Do(Block("backup.md", "**Restore** the newest backup"));
+        await machine.Do(Block("backup.md", "### Restore"));
         await machine.Do(Ready);
         await machine.Do("sh /opt/network-backend/as-service.sh --verify");
 
