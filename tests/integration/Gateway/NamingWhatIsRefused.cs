@@ -43,7 +43,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         }
 
         Assert.True(text == await File.ReadAllTextAsync(file),
-            $"{file} is not what the code can come to: NETWORK_TEST_WRITE=1 dotnet test tests --filter FullyQualifiedName~{nameof(NamingWhatIsRefused)} writes it anew.");
+            $"{file} is out of date: NETWORK_TEST_WRITE=1 dotnet test tests/integration --filter {nameof(NamingWhatIsRefused)} writes it anew.");
     }
 
     /// <summary>Another method is no operation, and neither is the desk.</summary>
