@@ -22,6 +22,9 @@ internal static class Concepts
     /// <summary>Whether what happens to it is told to others.</summary>
     public static bool HasOutbox(Type concept) => (bool)Contract(concept)!.GetProperty("HasOutbox")!.GetValue(Activator.CreateInstance(concept))!;
 
+    /// <summary>Where its events have texts that can be erased.</summary>
+    public static EventTexts TextsOf(Type concept) => (EventTexts)Contract(concept)!.GetProperty("Texts")!.GetValue(Activator.CreateInstance(concept))!;
+
     /// <summary>The tables that its events are written to.</summary>
     public static IReadOnlyCollection<string> TablesOf(Type concept) =>
         (System.Collections.Immutable.ImmutableArray<string>)Contract(concept)!.GetProperty("Tables")!.GetValue(Activator.CreateInstance(concept))!;
