@@ -15,11 +15,13 @@ internal sealed partial class PostgresDatabase : IDatabase
     private readonly ILogger<PostgresDatabase> log;
     private readonly NpgsqlDataSource writers;
     private readonly NpgsqlDataSource locks;
+    private readonly TimeSpan transactionPatience;
     private PostgresLock? held;
 
     public PostgresDatabase(StorageOptions options, ILogger<PostgresDatabase> log)
     {
         this.log = log;
+        transactionPatience = options.TransactionPatience;
         var connection = PostgresDialect.Connection(options);
         ConnectionString = connection.ConnectionString;
         Source = PostgresDialect.ToSource(connection);
@@ -81,6 +83,7 @@ internal sealed partial class PostgresDatabase : IDatabase
             if (hasNoTimeLimit)
             {
                 await session.Script("SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0");
+                await session.Script(StalledSessions.Exempt);
             }
 
             return await work(session);
@@ -88,6 +91,11 @@ internal sealed partial class PostgresDatabase : IDatabase
         catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
         {
             Recover(writers, error);
+            if (error is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable })
+            {
+                await EndStalledSessions();
+            }
+
             throw PostgresDialect.ToFault(error).ToException();
         }
     }
@@ -119,6 +127,14 @@ internal sealed partial class PostgresDatabase : IDatabase
             _ => null,
         };
         StartRefusedException.ThrowIf(sentence);
+    }
+
+    private async Task EndStalledSessions()
+    {
+        foreach (var place in await Read(StalledSessions.End(transactionPatience), row => row.Text("place"), CancellationToken.None))
+        {
+            EndedStalled(place);
+        }
     }
 
     private async ValueTask<T> Read<T>(Func<NpgsqlConnection, ValueTask<T>> work, CancellationToken cancellation)
@@ -167,4 +183,7 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     [LoggerMessage(LogLevel.Error, "A database operation failed")]
     private partial void Failed(Exception error);
+
+    [LoggerMessage(LogLevel.Warning, "The server on {Place} hung in a transaction and kept others from writing, so its transaction was rolled back")]
+    private partial void EndedStalled(string place);
 }

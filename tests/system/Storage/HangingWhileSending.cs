@@ -1,0 +1,58 @@
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using static NetworkBackend.Tests.Storage.OpenStorage;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>A server that hangs, or whose machine is lost, when it has sent a part of its statements. It has the lock that every write needs.</summary>
+public class HangingWhileSending
+{
+    private static readonly Statement[] batch = [Statement.Of($"UPDATE journal_head SET position = position"), Statement.Of($"SELECT 'never sent'")];
+
+    [PostgresFact]
+    public async Task keeps_the_others_from_writing_only_for_a_while()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var other = await Open(database);
+        await using StallingRelay relay = new(database.Options.Database!, "never sent"u8.ToArray());
+        await using var hanging = Reach(database.Options with { Database = relay.Connection, TransactionPatience = TimeSpan.FromSeconds(1) });
+        var sending = hanging.Write(session => session.Execute(batch));
+        await HasTheLock(other, relay);
+
+        await WaitInVain(database);
+
+        await Assert.ThrowsAsync<StorageException>(() => sending.WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.Equal(new AppendResult.Appended(1), await other.Append(Request("update/u:1", 0, "a")));
+    }
+
+    [PostgresFact]
+    public async Task does_not_end_maintenance_which_has_no_time_limit()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var other = await Open(database);
+        await using StallingRelay relay = new(database.Options.Database!, "never sent"u8.ToArray());
+        await using var slow = Reach(database.Options with { Database = relay.Connection });
+        var sending = slow.Write(session => session.Execute(batch), hasNoTimeLimit: true);
+        await HasTheLock(other, relay);
+
+        await WaitInVain(database);
+
+        relay.Resume();
+        Assert.Equal(1, (await sending)[0]);
+    }
+
+    /// <summary>A third server wants to write, and gives up.</summary>
+    private static async Task WaitInVain(FreshDatabase database)
+    {
+        await using var waiting = Reach(database.Options with { TransactionPatience = TimeSpan.FromSeconds(1), LockPatience = TimeSpan.FromSeconds(2) });
+        await Assert.ThrowsAsync<StorageException>(() => waiting.Write(session => session.Execute([batch[0]])));
+    }
+
+    private static async Task HasTheLock(OpenStorage storage, StallingRelay relay)
+    {
+        await relay.Stalled;
+        await Waiting.Until(async () => (await storage.Numbers(
+            "SELECT count(*) AS number FROM pg_stat_activity WHERE datname = current_database() AND backend_xid IS NOT NULL AND wait_event = 'ClientRead'"))
+            .Single() == 1);
+    }
+}
