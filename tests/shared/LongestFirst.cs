@@ -8,7 +8,7 @@ public sealed class LongestFirst : ITestCollectionOrderer
     /// <summary>Names of collections, and parts of the names of classes.</summary>
     private static readonly string[] inOrder =
     [
-        "cluster", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking", "TellingByTheSchedule", "SendingAnything",
+        "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking", "TellingByTheSchedule", "SendingAnything",
         "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.", ".Tests.Backups.", ".Tests.Moves.", ".Tests.Start.",
         ".Tests.Silo.", ".Tests.Storage.", ".Tests.Simulation.",
     ];

@@ -46,7 +46,8 @@ internal sealed class BalancedLoad : IAsyncDisposable
 
         // Who writes or reads ends when a request has failed.
         await Task.WhenAny(_rounds.Ledger.Answers(more), _writing, _reading);
-        Assert.Empty(_balanced.Failed.Concat(_rounds.Ledger.Broken));
+        string[] failed = [.. _balanced.Failed, .. _rounds.Ledger.Broken];
+        Assert.True(failed.Length == 0, string.Join('\n', [.. failed, .. _cluster.GatewayPorts.Select((_, it) => _cluster.Gateway(it).Errors)]));
     }
 
     /// <summary>Lets it end, and gives what failed and what is wrong.</summary>
