@@ -183,7 +183,9 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         // A draft can get a date in the past, as for something that was never announced.
         await organiser.Open(path);
         await organiser.Press("Publiser uten påmelding", ("fra", "2026-01-10T18:00"), ("til", "2026-01-10T20:00"));
+        Assert.Contains("0 kommer", organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Aktiviteten er gjennomført");
+        Assert.Contains("0 var påmeldt", organiser.Text, StringComparison.Ordinal);
         await organiser.Open($"{path}/referat");
         await organiser.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi snakket om håp."));
         await organiser.Open(path);

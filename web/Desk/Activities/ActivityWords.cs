@@ -10,6 +10,7 @@ internal static class ActivityWords
     {
         public string NewActivity => words["Ny aktivitet", "Ny aktivitet"];
         public string Come => words["kommer", "kjem"];
+        public string WereSignedUp => words["var påmeldt", "var påmelde"];
         public string Seats => words["plasser", "plassar"];
         public string Seat => words["plass", "plass"];
         public string OlderActivities => words["Eldre aktiviteter", "Eldre aktivitetar"];
