@@ -41,7 +41,7 @@ sdk() {
   fi
 }
 
-echo "Building the packages (one to three minutes) …"
+echo "Building the packages (a few minutes) …"
 version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
 sdk publish "$root/api/api.csproj" -o "$work/$name"

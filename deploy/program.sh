@@ -43,7 +43,7 @@ build_program() {
   stamp="$root/artifacts/built"
   mkdir -p "$root/artifacts"
   if [ -f "$program" ] && sources | cmp -s - "$stamp"; then return; fi
-  echo "Building (the first time takes one to two minutes) …"
+  echo "Building (the first time takes a few minutes) …"
   before=$(mktemp)
   sources >"$before"
   folder=$(dirname "$program")
