@@ -162,7 +162,7 @@ which=()
 # Runs one test project, and writes its output to files: run_tests unit
 run_tests() {
   local project=$1 began=$SECONDS settings=()
-  # At full size, each system test keeps several servers busy. Three tests for each processor would miss their time limits.
+  # At full size, each system test keeps several servers busy. So fewer run at once than xunit.runner.json allows.
   if [ -n "${NETWORK_TEST_LONG:-}" ] && [ "$project" = system ]; then settings=(-- "xUnit.MaxParallelThreads=$(($(nproc) + 1))"); fi
   dotnet test "$root/tests/$project" --no-build --nologo "${which[@]}" --results-directory "$work/$project" --blame-hang --blame-hang-timeout "$hangs_after" --blame-hang-dump-type none \
     --logger "console;verbosity=minimal" --logger trx "${settings[@]}" >"$work/$project.log" 2>&1

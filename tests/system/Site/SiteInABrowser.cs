@@ -25,7 +25,7 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         if (File.Exists(Chromium))
         {
             playwright = await Playwright.CreateAsync();
-            Assertions.SetDefaultExpectTimeout(60_000); // five seconds are too few for a page that opens itself again on a busy machine
+            Assertions.SetDefaultExpectTimeout(60_000); // the default of five seconds is short for a busy machine
             Browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Chromium, Args = ["--no-sandbox"] });
         }
     }
