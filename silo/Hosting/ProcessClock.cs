@@ -12,14 +12,17 @@ internal static class ProcessClock
 {
 #if FAILURE_POINTS
     public static TimeProvider Current { get; } = Environment.GetEnvironmentVariable("NETWORK_CLOCK_STARTS") is { Length: > 0 } instant
-        ? new Shifted(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture) - TimeProvider.System.GetUtcNow())
+        ? StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture))
         : TimeProvider.System;
+#else
+    public static TimeProvider Current => TimeProvider.System;
+#endif
+
+    /// <summary>A running clock that shows this instant now.</summary>
+    public static TimeProvider StartingAt(DateTimeOffset instant) => new Shifted(instant - TimeProvider.System.GetUtcNow());
 
     private sealed class Shifted(TimeSpan by) : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
     }
-#else
-    public static TimeProvider Current => TimeProvider.System;
-#endif
 }

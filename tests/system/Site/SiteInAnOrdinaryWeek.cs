@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Tests.Site;
 
@@ -8,11 +9,5 @@ public sealed class SiteInAnOrdinaryWeek : SiteInABrowser
 {
     private static readonly DateTimeOffset tuesday = new(2026, 11, 3, 8, 0, 0, TimeSpan.Zero);
 
-    protected override void Add(IServiceCollection services) =>
-        services.Replace(ServiceDescriptor.Singleton<TimeProvider>(new Shifted(tuesday - TimeProvider.System.GetUtcNow())));
-
-    private sealed class Shifted(TimeSpan by) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
-    }
+    protected override void Add(IServiceCollection services) => services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(tuesday)));
 }
