@@ -8,8 +8,8 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal static class StalledSessions
 {
-    /// <summary>A script that keeps <see cref="End"/> from ending the current transaction.</summary>
-    public const string Exempt = "SELECT set_config('application_name', 'network-backend maintenance', true)";
+    /// <summary>A script that keeps <see cref="End"/> from ending the current transaction. No query: after one, a backup could not set its isolation.</summary>
+    public const string Exempt = "SET LOCAL application_name = 'network-backend maintenance'";
 
     /// <summary>
     /// Ends those that have written something, and gives the <c>place</c> of each. None of them has sent its commit, and a commit that waits for a standby is
