@@ -85,6 +85,12 @@ public class WalkingAllRoutes(RunningGateway gateway)
         {
             var get = await gateway.Operator.Get(path);
             var head = await gateway.Operator.Send("HEAD", path, null);
+            for (var again = 0; again < 5 && head.Tag != get.Tag; again++)
+            {
+                // What earlier tests began on this gateway can change a resource between the two requests.
+                (get, head) = (await gateway.Operator.Get(path), await gateway.Operator.Send("HEAD", path, null));
+            }
+
             Assert.Equal((get.Status, get.Tag, get.Header("Content-Type")), (head.Status, head.Tag, head.Header("Content-Type")));
             Assert.Empty(head.Body);
         });
