@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.IO.Pipelines;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
@@ -45,7 +44,7 @@ internal static class BodyReader
 
         var place = request.HttpContext.Features.Get<RequestSlot>();
         using var share = request.HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>().For(request.HttpContext);
-        var (bytes, refused) = await ReadInTime(request, place, share, largest);
+        var (bytes, refused) = await ReadInTime(request.HttpContext, share, largest);
         if (refused is not null)
         {
             return ([], refused);
@@ -75,41 +74,28 @@ internal static class BodyReader
         && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
             || (HttpMethods.IsPatch(request.Method) && type.MediaType.Equals("application/merge-patch+json", StringComparison.OrdinalIgnoreCase)));
 
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadInTime(HttpRequest request, RequestSlot? place, BodyMemoryShare share, int largest)
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadInTime(HttpContext http, BodyMemoryShare share, int largest)
     {
-        var aborted = request.HttpContext.RequestAborted;
         using var timeout = share.Timeout();
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         try
         {
-            return await ReadAll(request.BodyReader, place, share, largest, either.Token);
+            return await ReadAll(http, share, largest, timeout.Token);
         }
-        catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
+        catch (OperationCanceledException) when (!http.RequestAborted.IsCancellationRequested)
         {
             // The connection cannot be used again, because the rest of the body may still arrive.
-            request.HttpContext.Response.Headers.Connection = "close";
+            http.Response.Headers.Connection = "close";
             return ([], GatewayProblems.TooSlow);
-        }
-        catch (IOException failure) when (failure is not BadHttpRequestException)
-        {
-            // Kestrel reports an invalid chunk size like this, also if the client has disconnected at the same moment.
-            throw new BadHttpRequestException("The body cannot be read.", failure);
         }
     }
 
     /// <summary>Reads the whole body. Only received bytes count towards the memory limit, not the announced length.</summary>
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAll(
-        PipeReader reader, RequestSlot? place, BodyMemoryShare share, int largest, CancellationToken cancellation)
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAll(HttpContext http, BodyMemoryShare share, int largest, CancellationToken timeout)
     {
+        var reader = http.Request.BodyReader;
         while (true)
         {
-            // Releases the slot before waiting: waiting sends "100 Continue", after which the client may send another request.
-            if (!reader.TryRead(out var read))
-            {
-                place?.Leave();
-                read = await reader.ReadAsync(cancellation);
-            }
-
+            var read = await BodyPipe.Read(http, timeout);
             var problem = read.Buffer.Length > largest ? GatewayProblems.TooLargeFor(largest) : share.Grow(read.Buffer.Length) ? null
                 : GatewayProblems.Overloaded;
             if (problem is not null || read.IsCompleted)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Microsoft.AspNetCore.Http.Features;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Problems;
@@ -66,7 +67,11 @@ internal sealed class StreamedBody : Stream
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {
-            var count = await http.Request.Body.ReadAsync(buffer, either.Token);
+            var arrived = (await BodyPipe.Read(http, either.Token)).Buffer;
+            var taken = arrived.Slice(0, Math.Min(arrived.Length, buffer.Length));
+            var count = (int)taken.Length;
+            taken.CopyTo(buffer.Span);
+            http.Request.BodyReader.AdvanceTo(taken.End);
             received += count;
             return count;
         }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Api;
@@ -13,39 +12,17 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// </summary>
 public sealed class FuzzedGateway : RunningGateway
 {
-    private readonly ConcurrentQueue<string> said = [];
     private readonly FreshDatabase database;
 
     internal FuzzedGateway(FreshDatabase database) => this.database = database;
 
     /// <summary>What went wrong in it.</summary>
-    internal IReadOnlyCollection<string> Said => said;
+    internal LoggedErrors Errors { get; } = new();
 
     internal override GatewayOptions Options =>
         new() { ReadsPerMinute = 0, WritesPerMinute = 0, RejectionsPerMinute = 0, BodySeconds = 2, StreamsPerClient = 0 };
 
     protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database, DemoFile = Silo.SiloHost.DemoFile };
 
-    protected override void Add(IServiceCollection services) => services.AddSingleton<ILoggerProvider>(new Errors(said));
-
-    private sealed class Errors(ConcurrentQueue<string> said) : ILoggerProvider, ILogger
-    {
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state) where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Error;
-
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
-        {
-            if (IsEnabled(logLevel))
-            {
-                said.Enqueue($"{formatter(state, exception)} {exception}");
-            }
-        }
-
-        public void Dispose()
-        {
-        }
-    }
+    protected override void Add(IServiceCollection services) => services.AddSingleton<ILoggerProvider>(Errors);
 }

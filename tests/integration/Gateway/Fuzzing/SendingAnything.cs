@@ -101,8 +101,9 @@ public class SendingAnything
 
         Trials.Note(
             $"anything sent to the API on {kind}, seed {Trials.Seed}: {next - Senders + 1} requests in {took.TotalSeconds:F0} s, {string.Join(", ", statuses.OrderBy(it => it.Key, StringComparer.Ordinal).Select(it => $"{it.Key}: {it.Value}"))}; of {right} that were left as they were {taken} were carried out; {answered} others answered meanwhile");
-        Assert.True(failures.IsEmpty && gateway.Said.Count == 0,
-            $"seed {Trials.Seed}\n{string.Join('\n', failures.Select(it => $"{it.Key}\n  {it.Value}"))}\n{string.Join('\n', gateway.Said.Distinct().Take(10))}");
+        var logged = gateway.Errors.Lines;
+        Assert.True(failures.IsEmpty && logged.Count == 0,
+            $"seed {Trials.Seed}\n{string.Join('\n', failures.Select(it => $"{it.Key}\n  {it.Value}"))}\n{string.Join('\n', logged.Distinct().Take(10))}");
         Assert.True(taken > 0, "nothing was carried out, not even what was right: so nothing was tried");
         (await gateway.Operator.Get("/v1/audit/verify")).IsStatus(200);
     }
