@@ -8,10 +8,11 @@ namespace NetworkBackend.Api.Http.Limits;
 /// <param name="atOnce">How many run at once.</param>
 internal class FairLimiter(int atOnce) : IDisposable
 {
-    /// <summary>How long a request waits for others of its client, and then for those of other clients.</summary>
-    private static readonly TimeSpan longest = TimeSpan.FromSeconds(10);
     private readonly SemaphoreSlim all = new(atOnce, atOnce);
     private readonly Dictionary<ClientKey, Own> owns = [];
+
+    /// <summary>How long a request waits for others of its client, and then for those of other clients.</summary>
+    internal TimeSpan Longest { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The number of clients with requests here.</summary>
     internal int Spenders
@@ -90,7 +91,7 @@ internal class FairLimiter(int atOnce) : IDisposable
         private bool isFirstOfAll;
 
         public async Task<bool> Wait(CancellationToken aborted) =>
-            (isFirstOfOwn = await own.Turns.WaitAsync(longest, aborted)) && (isFirstOfAll = await limiter.all.WaitAsync(longest, aborted));
+            (isFirstOfOwn = await own.Turns.WaitAsync(limiter.Longest, aborted)) && (isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted));
 
         public void Dispose()
         {

@@ -16,10 +16,8 @@ public class WaitingForADocument(RunningGateway gateway)
         IDisposable?[] making = [await room.Enter(new("key-one", 0, 0), default), await room.Enter(new("key-other", 0, 0), default)];
 
         var next = gateway.Public.Get(address, ("Host", "elsewhere.example"));
-        for (var i = 0; i < 50; i++)
-        {
-            (await gateway.Public.Get(address)).IsStatus(200);
-        }
+        await Waiting.Until(() => room.Spenders > making.Length);
+        (await gateway.Public.Get(address)).IsStatus(200);
 
         Assert.False(next.IsCompleted);
         Assert.All(making, it => it!.Dispose());

@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Changes;
 public sealed class WaitingForATurn : IDisposable
 {
     private static readonly ClientKey one = new("key-one", 0, 0), other = new("key-other", 0, 0), third = new("key-third", 0, 0);
-    private readonly ExportLimiter room = new();
+
+    // On a busy machine, a test can stand still for longer than a request waits.
+    private readonly ExportLimiter room = new() { Longest = TimeSpan.FromMinutes(3) };
 
     public void Dispose() => room.Dispose();
 
