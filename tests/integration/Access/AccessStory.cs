@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Files;
@@ -38,7 +39,6 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private readonly Dictionary<string, string> names = [];
     private readonly List<IDisposable> visitors = [];
     private Receiver? receiver;
-    private DateTimeOffset starts;
 
     internal ImmutableArray<Asking> Callers { get; private set; } = [];
 
@@ -60,7 +60,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         await Corrected();
         await Others();
         Callers = await Everybody(participant, left, key);
-        await Waiting.Until(() => TimeProvider.System.GetUtcNow() > starts);
+        await gateway.Begin($"/v1/activities/{names["activity"]}");
         (await gateway.Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)).IsStatus(200);
     }
 
@@ -214,11 +214,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" })).IsStatus(201).Text("sha256");
     }
 
-    /// <summary>An activity that begins in a moment, with somebody who signed up and somebody who signed off again, both with a private link.</summary>
+    /// <summary>An activity with somebody who signed up and somebody who signed off again, both with a private link.</summary>
     private async Task<(string Participant, string Left, string? Key)> Activity()
     {
         var seat = await gateway.PersonFor(names["elsewhere"], "reader");
-        starts = TimeProvider.System.GetUtcNow().AddSeconds(20);
+        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
         names["activity"] = await Made("/v1/activities", new
         {
             owner = names["home"], kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),

@@ -13,12 +13,12 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     private const string Name = "Kari Nordmann";
     private const string Address = "kari@senteret.example";
 
-    /// <summary>An activity that has begun, and a leader of its centre.</summary>
+    /// <summary>An activity that is open for registration, and a leader of its centre.</summary>
     private async Task<(string Centre, Client Leader, string There)> Open()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var starts = TimeProvider.System.GetUtcNow().AddSeconds(3);
+        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
         var activity = await leader.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
                 pools = new { physical = new { } } });
@@ -65,7 +65,8 @@ public class RegisteringAPersonsId(RunningGateway gateway)
             Assert.DoesNotContain("Nordmann", visitor.Text, StringComparison.Ordinal);
         }
 
-        await Waiting.Until(async () => (await leader.Post($"{place}/attend", null)).Status == 200);
+        await gateway.Begin(there);
+        (await leader.Post($"{place}/attend", null)).IsStatus(200);
         (await leader.Get($"{place}/certificate.md")).IsProblem(410, "certificate.erased");
         Assert.Contains(Name, Encoding.UTF8.GetString((await gateway.Operator.Get($"{place}/certificate.md")).IsStatus(200).Body), StringComparison.Ordinal);
     }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
@@ -77,7 +78,7 @@ internal sealed partial class Story
     /// <summary>One that begins while this looks on, so that somebody can have been there.</summary>
     private async Task Held(Client two, Client three)
     {
-        var soon = clock.GetUtcNow().AddSeconds(10);
+        var soon = clock.GetUtcNow().AddDays(1);
         var plan = new
         {
             owner, kind = "course", title = "Kurs i brukermedvirkning", format = "digital", starts = soon, ends = soon.AddHours(1),
@@ -90,7 +91,7 @@ internal sealed partial class Story
         var seat = (await two.Post(place, new { mode = "digital" })).IsStatus(201).Text("id");
         await Post(place, new { mode = "digital" }, self: three); // who walks has a seat too, where they can have one: those agree who took part
         await Proceedings(there);
-        await Waiting.Until(() => clock.GetUtcNow() > soon);
+        await gateway.Begin(there);
         await Evaluation(there, two);
         await Post($"{place}/{seat}/attend");
         await Delete($"{place}/{seat}/attend");
