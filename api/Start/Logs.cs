@@ -31,6 +31,12 @@ internal static class Logs
         "Orleans.Metadata", "Orleans.Messaging",
     ];
 
+    /// <summary>
+    /// Categories that log only critical errors during the stop, except for debugging. Orleans and its retries report each timer, call and activation that the
+    /// stop interrupts, with a stack trace. That work is done after the next start.
+    /// </summary>
+    private static readonly string[] untilStopping = ["Orleans", "Polly"];
+
     public static void AddLogs(this WebApplicationBuilder builder, StartOptions options)
     {
         var logging = builder.Logging.ClearProviders().SetMinimumLevel(options.LogLevel);
@@ -44,6 +50,11 @@ internal static class Logs
         foreach (var category in whileServing)
         {
             logging.AddFilter(category, level => phase.IsServing && level >= options.LogLevel);
+        }
+
+        foreach (var category in options.LogLevel > LogLevel.Debug ? untilStopping : [])
+        {
+            logging.AddFilter(category, level => level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical));
         }
 
         logging.AddSimpleConsole(console =>
@@ -64,14 +75,17 @@ internal static class Logs
     }
 }
 
-/// <summary>Whether the server has started completely and is not stopping.</summary>
+/// <summary>How far the server is between its start and its stop.</summary>
 internal sealed class ServingPhase
 {
-    private volatile bool _isServing;
+    private volatile bool _hasStarted;
+    private volatile bool _isStopping;
 
-    public bool IsServing
-    {
-        get => _isServing;
-        set => _isServing = value;
-    }
+    public bool IsServing => _hasStarted && !_isStopping;
+
+    public bool IsStopping => _isStopping;
+
+    public void Started() => _hasStarted = true;
+
+    public void Stopping() => _isStopping = true;
 }

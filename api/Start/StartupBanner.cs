@@ -26,7 +26,7 @@ internal sealed partial class StartupBanner(
         }
 
         lifetime.ApplicationStarted.Register(() => Say(_started));
-        lifetime.ApplicationStopping.Register(() => phase.IsServing = false);
+        lifetime.ApplicationStopping.Register(phase.Stopping);
     }
 
     /// <summary>Called when the web server is running. Nobody can write yet, because the first key is issued at the end of this method.</summary>
@@ -47,7 +47,7 @@ internal sealed partial class StartupBanner(
 
     private void Say(SiloStarted? started)
     {
-        phase.IsServing = true;
+        phase.Started();
         if (options.Engine is not null || options.EngineReason is not null)
         {
             LogEngineIgnored();

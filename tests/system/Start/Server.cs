@@ -147,6 +147,9 @@ internal sealed class Server : IServed, IAsyncDisposable
         return client;
     }
 
+    /// <summary>Fails with all that it complained of.</summary>
+    public void HasNotComplained() => Assert.True(Complaints.Length == 0, Complaints);
+
     /// <summary>What it said under a heading when it started.</summary>
     public string Line(string heading) => _output.Single(it => it.StartsWith(heading, StringComparison.Ordinal))[heading.Length..].Trim();
 

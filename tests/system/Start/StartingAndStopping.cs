@@ -18,7 +18,7 @@ public class StartingAndStopping
         Assert.Equal(Path.Combine(database.Folder, "operator.key"), server.Line("Operator's key"));
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
-        Assert.Empty(server.Complaints);
+        server.HasNotComplained();
     }
 
     [Fact, UnsupportedOSPlatform("windows")]
@@ -97,12 +97,12 @@ public class StartingAndStopping
     public async Task ends_with_0_when_told_to_stop(string signal)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database);
+        await using var server = await Server.On(database, "--drain-seconds", "300");
 
         server.Signal(signal);
 
         Assert.Equal(0, await server.Ended());
-        Assert.Empty(server.Complaints);
+        server.HasNotComplained();
     }
 
     [Fact]
@@ -128,7 +128,7 @@ public class StartingAndStopping
     public async Task goes_on_answering_after_it_was_told_to_stop_and_says_that_it_goes()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--drain-delay-seconds", "300");
+        await using var server = await Server.On(database, "--drain-delay-seconds", "300", "--drain-seconds", "300");
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         server.Signal("TERM");
         while ((await server.Client.GetAsync("/health/ready")).StatusCode != HttpStatusCode.ServiceUnavailable)
@@ -143,6 +143,6 @@ public class StartingAndStopping
 
         server.Signal("TERM");
         Assert.Equal(0, await server.Ended());
-        Assert.Empty(server.Complaints);
+        server.HasNotComplained();
     }
 }

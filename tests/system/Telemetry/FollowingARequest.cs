@@ -56,11 +56,11 @@ public class FollowingARequest
     public async Task does_not_keep_the_program_from_stopping_when_the_collector_is_gone()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--otlp-endpoint", "http://127.0.0.1:9");
+        await using var server = await Server.On(database, "--otlp-endpoint", "http://127.0.0.1:9", "--drain-seconds", "300");
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
 
         Assert.Equal(0, await server.Stop());
-        Assert.Empty(server.Complaints);
+        server.HasNotComplained();
     }
 
     private static IEnumerable<Span> Above(Span span, IReadOnlyList<Span> spans) =>

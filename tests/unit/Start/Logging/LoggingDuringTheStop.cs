@@ -1,0 +1,35 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Api.Start;
+using NetworkBackend.Api.Start.Options;
+
+namespace NetworkBackend.Tests.Start.Logging;
+
+public class LoggingDuringTheStop
+{
+    [Theory]
+    [InlineData("Orleans.Grain", LogLevel.Warning, false)]
+    [InlineData("Orleans.Runtime.GrainTimer", LogLevel.Information, false)]
+    [InlineData("Polly", LogLevel.Warning, false)]
+    [InlineData("Orleans.Grain", LogLevel.Debug, true)]
+    [InlineData("Orleans.Runtime.Silo", LogLevel.Warning, true)]
+    [InlineData("NetworkBackend.Silo.Storage.Chain.AnchorService", LogLevel.Warning, true)]
+    public void leaves_out_only_what_the_stop_interrupts_in_orleans(string category, LogLevel option, bool isLogged)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.Services.AddSingleton(TimeProvider.System);
+        builder.AddLogs(new StartOptions { LogLevel = option });
+        using var services = builder.Services.BuildServiceProvider();
+        var log = services.GetRequiredService<ILoggerFactory>().CreateLogger(category);
+        var phase = services.GetRequiredService<ServingPhase>();
+        Assert.True(log.IsEnabled(LogLevel.Error));
+        phase.Started();
+        Assert.True(log.IsEnabled(LogLevel.Error));
+
+        phase.Stopping();
+
+        Assert.Equal(isLogged, log.IsEnabled(LogLevel.Error));
+        Assert.True(log.IsEnabled(LogLevel.Critical));
+    }
+}
