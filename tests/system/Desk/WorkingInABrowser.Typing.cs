@@ -74,6 +74,51 @@ public partial class WorkingInABrowser
         (await Addresses()).Where(it => it.StartsWith("/desk/", StringComparison.Ordinal)), ways.Keys);
 
     [BrowserFact]
+    public async Task shows_a_text_that_arrives_while_its_form_is_on_the_way()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        var form = $"{site.Address}/desk/sagatun/svar/ny";
+        await page.GotoAsync(form);
+        await page.RouteAsync("**/ulagret?*", it => it.AbortAsync());
+        await page.Locator("[name=tittel]").FillAsync(Typed);
+        await page.GetByText("Ikke nett: tatt vare på her i nettleseren").WaitForAsync();
+        await page.GotoAsync("about:blank");
+        await page.UnrouteAllAsync();
+        TaskCompletionSource<IRoute> delivery = new();
+        await page.RouteAsync("**/ulagret?*", it => delivery.TrySetResult(it) ? Task.CompletedTask : it.ContinueAsync());
+        await page.GotoAsync($"{site.Address}/desk/sagatun");
+        var held = await delivery.Task.WaitAsync(TimeSpan.FromSeconds(60));
+        await page.RouteAsync(form, async it =>
+        {
+            var withoutTheText = await it.FetchAsync();
+            await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
+            await Task.Delay(500); // for the page that is left to handle the response; it takes no calls any more
+            await it.FulfillAsync(new() { Response = withoutTheText });
+        }, new() { Times = 1 });
+
+        await page.EvaluateAsync("(it) => location.assign(it)", form);
+
+        await Assertions.Expect(page.Locator("[name=tittel]")).ToHaveValueAsync(Typed);
+    }
+
+    [BrowserFact]
+    public async Task forgets_a_text_that_has_arrived_also_after_a_link_that_left_the_page_open()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
+        await page.EvaluateAsync("() => dispatchEvent(new Event('beforeunload'))");
+
+        await page.RunAndWaitForRequestFinishedAsync(
+            () => page.Locator("[name=tittel]").FillAsync(Typed), new() { Predicate = it => it.Url.Contains("/ulagret", StringComparison.Ordinal) });
+
+        await Waiting.Until(() => page.EvaluateAsync<bool>("() => !Object.keys(localStorage).some((it) => it.startsWith('desk:'))"));
+    }
+
+    [BrowserFact]
     public async Task leaves_nothing_on_a_shared_computer()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });

@@ -12,6 +12,10 @@ const insufficientStorage = 507;
 const prefix = 'desk:';
 const month = 30 * 24 * 3600 * 1000;
 
+let isLeaving = false;
+window.addEventListener('beforeunload', () => (isLeaving = true));
+window.addEventListener('input', () => (isLeaving = false)); // the page stays after a download, for example
+
 /** Opens the page again with a GET request. A reload would ask whether to submit the form again. */
 const openAgain = () => location.replace(location.pathname + location.search);
 
@@ -43,7 +47,8 @@ async function deliver(name, text) {
   const answer = await fetch(text.to, { method: 'POST', body: new URLSearchParams(text.body), keepalive: isSmall }).catch(() => null);
   if (!answer) return undefined;
   if (!answer.ok) return answer.status;
-  if (localStorage.getItem(name) === JSON.stringify(text)) localStorage.removeItem(name);
+  // The next page may have been made before the text arrived. It notices that only if the text is still here.
+  if (!isLeaving && localStorage.getItem(name) === JSON.stringify(text)) localStorage.removeItem(name);
   return answer.text().catch(() => '');
 }
 
@@ -194,6 +199,4 @@ if (done === 'ute' && localStorage.getItem('desk-shared')) {
   for (const name of Object.keys(localStorage).filter((it) => it.startsWith('desk'))) localStorage.removeItem(name); // leave no data on a shared computer
 }
 if (writer || done === 'ute') localStorage.setItem('desk-writer', writer);
-let isLeaving = false;
-window.addEventListener('beforeunload', () => (isLeaving = true));
 if (writer && keep) deliverAll().then((isMissing) => isMissing && !isLeaving && !kept.some((it) => it.isTyped()) && openAgain());
