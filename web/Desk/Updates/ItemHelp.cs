@@ -45,7 +45,10 @@ internal static class ItemHelp
                     $"Står andre senter bak saka? Vel **{words.OnlyCorrection}** for skrivefeil. Namna deira blir ståande."],
                 words[
                     $"Velg **{words.NewContent}** når meningen er en annen. Da blir de spurt igjen.",
-                    $"Vel **{words.NewContent}** når meininga er ei anna. Då blir dei spurde igjen."]),
+                    $"Vel **{words.NewContent}** når meininga er ei anna. Då blir dei spurde igjen."],
+                words[
+                    $"Alle kan fortsatt lese det som sto før. Skal det bort, krysser dere av for **{words.EraseOld}**.",
+                    $"Alle kan framleis lese det som stod før. Skal det bort, kryssar de av for **{words.EraseOld}**."]),
             new(words["Ta bort en sak", "Ta bort ei sak"],
                 words[
                     $"**{words.TakeBack}** fjerner den fra nettstedet. Andre nettsteder kan vise den i opptil ett døgn.",
