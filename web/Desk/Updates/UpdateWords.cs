@@ -16,8 +16,8 @@ internal static class UpdateWords
         public string PreviewTitle => words["Forhåndsvisning, ikke publisert", "Førehandsvising, ikkje publisert"];
         public string WhoStandsBehindIt => words["Hvem står bak saken?", "Kven står bak saka?"];
         public string AskingLead => words[
-            "Spør andre sentre om de står bak. De som svarer ja, får navnet sitt på saken.",
-            "Spør andre senter om dei står bak. Dei som svarer ja, får namnet sitt på saka."];
+            "Saken er fra senteret deres. Dere kan også spørre andre sentre om de står bak. De som svarer ja, får navnet sitt på saken.",
+            "Saka er frå senteret dykkar. De kan òg spørje andre senter om dei står bak. Dei som svarer ja, får namnet sitt på saka."];
         public string AllRegional => words["Spør alle de regionale sentrene", "Spør alle dei regionale sentera"];
         public string ChooseCentres => words["Velg sentre", "Vel senter"];
         public string LanguagesAndMore => words["Flere språk og andre valg", "Fleire språk og andre val"];
