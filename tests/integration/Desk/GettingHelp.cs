@@ -27,7 +27,20 @@ public class GettingHelp(RunningGateway gateway)
             var part = leader.Page.GetElementById(address.Split('#')[1]);
             Assert.Equal(entry.TextContent, part!.QuerySelector("h2")!.TextContent);
             Assert.NotEmpty(part.QuerySelectorAll("h3 + ul > li"));
+            Assert.Equal("Hjelp", leader.Page.QuerySelector(part.QuerySelector("h2 + p > a")!.GetAttribute("href")!)!.TextContent);
         }
+    }
+
+    [Fact]
+    public async Task lists_every_topic_at_the_top()
+    {
+        using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
+
+        await leader.Follow("Hjelp");
+
+        var links = leader.Page.QuerySelectorAll("main li li > a[href^='#']");
+        Assert.Contains(links, it => it.TextContent == "Vite hvor lenge navnene blir lagret");
+        Assert.Equal(leader.Page.QuerySelectorAll("section h3"), links.Select(it => leader.Page.GetElementById(it.GetAttribute("href")![1..])));
     }
 
     [Fact]

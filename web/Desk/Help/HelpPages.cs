@@ -21,4 +21,7 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
 
     /// <summary>The id of an entry's part on the page.</summary>
     public static string AnchorOf(DeskMenuEntry entry) => entry.Path.Length == 0 ? "oppgaver" : entry.Path[1..].Replace('/', '-');
+
+    /// <summary>The id of a topic of that part, counted from 0.</summary>
+    public static string AnchorOf(DeskMenuEntry entry, int topic) => $"{AnchorOf(entry)}-{topic + 1}";
 }

@@ -8,6 +8,7 @@ internal static class HelpWords
     extension(DeskWords words)
     {
         public string Help => words["Hjelp", "Hjelp"];
+        public string AllTopics => words["Se alle emner", "Sjå alle emne"];
         public string HelpLead => words[
             $"Hva vil du gjøre? Sidene som ikke står øverst, finner du under «{words.More}».",
             $"Kva vil du gjere? Sidene som ikkje står øvst, finn du under «{words.More}»."];
