@@ -35,7 +35,7 @@ public sealed class SiteWords(string language) : BothLanguages(language)
     public string OtherLanguage => this["Nynorsk", "Bokmål"];
     public string Search => this["Søk", "Søk"];
     public string ForDevelopers => this["For utviklere", "For utviklarar"];
-    public string ForStaff => this["For ansatte", "For tilsette"];
+    public string ForStaff => this["Logg inn for ansatte", "Logg inn for tilsette"];
     public string JointNews => this["Dette sier sentrene sammen", "Dette seier sentera saman"];
     public string Telephone => this["Telefon", "Telefon"];
     public string Email => this["E-post", "E-post"];
