@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the linter and all tests. The last line is the total: "N passed, N failed".
-#   bash deploy/test.sh          the run for every change: small sizes, about 10 minutes on two cores
+#   bash deploy/test.sh          the run for every change: small sizes, 11 to 35 minutes on two cores
 #   bash deploy/test.sh --long   full sizes, with new random seeds
 # Tests of one project or class: dotnet test tests/unit --filter Activities
 set -uo pipefail
