@@ -114,7 +114,7 @@ internal sealed record RegistrationRequest
     {
         if (BodyValidator.Of(sent, typeof(RegistrationRequest)) is { } wrong)
         {
-            var isKnown = sent.ValueKind == JsonValueKind.Object && wrong.Errors?.ContainsKey("$.externalId") != true;
+            var isKnown = sent.ValueKind == JsonValueKind.Object && wrong.Errors is { Count: < BodyValidator.Most } all && !all.ContainsKey("$.externalId");
             return (null, isKnown && sent.TryGetProperty("externalId", out var id) ? id.GetString() : null, wrong);
         }
 

@@ -14,7 +14,8 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// </summary>
 internal sealed class BodyValidator
 {
-    private const int Most = 50;
+    /// <summary>How many paths with errors are reported. With that many, a value without an error may still be wrong.</summary>
+    public const int Most = 50;
 
     /// <summary>Cached, because reading attributes compiles their property setters each time, which costs more than the rest of a request.</summary>
     private static readonly ConcurrentDictionary<ICustomAttributeProvider, object[]> AttributesOf = new();
@@ -129,7 +130,7 @@ internal sealed class BodyValidator
         var before = errors.Count;
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         Value(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
-        if (errors.Count == before)
+        if (errors.Count == before && before < Most)
         {
             Annotations(value, property, path);
         }

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using NetworkBackend.Api.Activities;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Problems;
@@ -83,9 +84,22 @@ public class CheckingTheShapeOfABody
         Assert.Equal(50, Update($$"""{ {{string.Join(',', Enumerable.Range(0, 500).Select(i => $"\"x{i}\":1"))}} }""")!.Errors!.Count);
 
     [Fact]
+    public void takes_no_value_for_right_after_fifty_errors() => Assert.Equal(50, Update($$"""{ {{FiftyUnknown}}, "tags": [1] }""")!.Errors!.Count);
+
+    [Fact]
+    public void reads_no_id_of_a_row_after_fifty_errors()
+    {
+        var (_, id, problem) = RegistrationRequest.Read(Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }"""));
+
+        Assert.Equal((null, 50), (id, problem!.Errors!.Count));
+    }
+
+    [Fact]
     public void looks_at_no_element_of_a_list_that_is_too_long() => Assert.Equal(
         ["$.inviteCentres"], Update(
             $$"""{"owner":"kbt","texts":[{{Text}}],"inviteCentres":[{{string.Join(',', Enumerable.Range(0, 5000))}}]}""")!.Errors!.Keys);
+
+    private static string FiftyUnknown => string.Join(',', Enumerable.Range(0, 50).Select(i => $"\"x{i}\":1"));
 
     private static Problem? Update(string json) => Of(typeof(UpdateRequest), json);
 
