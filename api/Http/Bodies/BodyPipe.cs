@@ -3,7 +3,10 @@ using NetworkBackend.Api.Http.Limits;
 
 namespace NetworkBackend.Api.Http.Bodies;
 
-/// <summary>Reads from a request's body. Kestrel logs an error if a read ends with an exception and the connection stays, so neither is left to it.</summary>
+/// <summary>
+/// Reads from a request's body. Kestrel logs an error if a read throws and the connection stays open. So a cancelled read is completed, and a broken
+/// connection is aborted.
+/// </summary>
 internal static class BodyPipe
 {
     /// <summary>Returns what has arrived, or waits for it. The caller advances <see cref="HttpRequest.BodyReader"/>.</summary>

@@ -94,7 +94,9 @@ public partial class WorkingInABrowser
         {
             var withoutTheText = await it.FetchAsync();
             await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
-            await Task.Delay(500); // for the page that is left to handle the response; it takes no calls any more
+
+            // The old page must handle the response first, but cannot be asked while it navigates. Too short a wait hides the race; it cannot fail the test.
+            await Task.Delay(500);
             await it.FulfillAsync(new() { Response = withoutTheText });
         }, new() { Times = 1 });
 
