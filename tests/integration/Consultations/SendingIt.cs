@@ -96,21 +96,24 @@ public class SendingIt
 
     /// <summary>The lead has not signed, so that it is named nowhere, though it led the work.</summary>
     [Fact]
-    public async Task names_those_who_signed_alone_where_it_is_submitted_for_them()
+    public Task names_those_who_signed_alone_where_it_is_submitted_for_them() => Soon.Run(5, async soon =>
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        Moment deadline = new(TimeProvider.System.GetUtcNow().AddSeconds(8), null);
+        Moment deadline = new(soon.At, null);
         Assert.True((await grain.Discover(Does(kbt), new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])), none)).Succeeded);
         Assert.True((await grain.Open(Does(kbt), none)).Succeeded);
         NewResponse response = new(kbt, [kbt, varres, bikuben], "nb", new(3, [], IfMissed.SubmitForSigners), false, [new("En", "Vi støtter forslaget.", null)]);
         Assert.True((await grain.BeginResponse(Does(kbt), response, none)).Succeeded);
         Assert.True((await grain.Freeze(Does(kbt), none)).Succeeded);
-        var read = (await grain.BeginSigning(Does(kbt), none)).Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
+        var signing = await grain.BeginSigning(Does(kbt), none);
+        Assert.True(signing.Succeeded);
+        var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
         Assert.True((await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none)).Succeeded);
         Assert.True((await grain.Judge(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)).Succeeded);
+        soon.Prepared();
         while (!(await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly)
         {
             await Task.Delay(50); // the sign-off stops by the clock
@@ -131,7 +134,7 @@ public class SendingIt
         var update = (await silo.Grains.Update(submitted.Update).Get(Caller.Public, none)).Value!;
         Assert.Equal((varres, "Senteret varres"), (update.Owner, update.Content.Texts.Single().Body[..15]));
         Assert.Single(update.Centres);
-    }
+    });
 
     [Theory, OnDatabases]
     public async Task is_dated_back_by_operators_alone(DatabaseKind kind)

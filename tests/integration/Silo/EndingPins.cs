@@ -14,14 +14,15 @@ public sealed class EndingPins
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task needs_nobody_and_is_told_to_who_watches(DatabaseKind kind)
+    public Task needs_nobody_and_is_told_to_who_watches(DatabaseKind kind) => Soon.Run(2, async soon =>
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
-        var (soon, update) = (TimeProvider.System.GetUtcNow().AddSeconds(1.5), await Publish(silo, "upd-pinned00001"));
-        var pinned = await Pin(silo, update, soon);
-        var other = await Pin(silo, await Publish(silo, "upd-pinned00002"), soon.AddDays(1));
+        var update = await Publish(silo, "upd-pinned00001");
+        var pinned = await Pin(silo, update, soon.At);
+        var other = await Pin(silo, await Publish(silo, "upd-pinned00002"), soon.At.AddDays(1));
         var before = await silo.Grains.Feed(feed).Window(none);
+        soon.Prepared();
         Assert.True(before.Version >= other.Version && pinned.Version < other.Version);
         Assert.Equal(["upd-pinned00002", "upd-pinned00001"], before.Pinned.Select(it => it.Update.Value));
 
@@ -29,30 +30,28 @@ public sealed class EndingPins
 
         Assert.Equal(["upd-pinned00002"], after!.Pinned.Select(it => it.Update.Value));
         Assert.Contains(after.Entries, it => it.Update == update && it.PinnedUntil is null);
-        Assert.True(TimeProvider.System.GetUtcNow() >= soon);
-    }
+        Assert.True(TimeProvider.System.GetUtcNow() >= soon.At);
+    });
 
     [Theory, OnDatabases]
-    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
+    public Task is_made_good_at_the_next_start(DatabaseKind kind) => Soon.Run(3, async soon =>
     {
         await using var database = await Databases.Fresh(kind);
-        DateTimeOffset soon;
         await using (var first = await SiloHost.Start(database, SiloHost.DemoFile))
         {
             var update = await Publish(first, "upd-pinned00003");
-            soon = TimeProvider.System.GetUtcNow().AddSeconds(3);
-            await Pin(first, update, soon);
+            await Pin(first, update, soon.At);
         }
 
         // Nothing may run when its time comes.
-        var wait = soon - TimeProvider.System.GetUtcNow();
-        await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero);
+        soon.Prepared();
+        await soon.Comes();
         await using var second = await SiloHost.Start(database, SiloHost.DemoFile);
 
         var window = await second.Grains.Feed(feed).Window(none);
         Assert.Empty(window.Pinned);
         Assert.Contains(window.Entries, it => it.Update.Value == "upd-pinned00003");
-    }
+    });
 
     [Theory, OnDatabases]
     public async Task comes_with_the_end_of_the_entry(DatabaseKind kind)

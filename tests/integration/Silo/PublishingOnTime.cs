@@ -13,43 +13,42 @@ public sealed class PublishingOnTime
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task needs_nobody(DatabaseKind kind)
+    public Task needs_nobody(DatabaseKind kind) => Soon.Run(2, async soon =>
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
-        var (soon, before) = (TimeProvider.System.GetUtcNow().AddSeconds(1.5), await silo.Grains.Feed(FeedId.All).Window(none));
-        await Write(silo, "upd-ontime0001", soon);
-        await Write(silo, "upd-ontime0002", soon.AddDays(1));
+        var before = await silo.Grains.Feed(FeedId.All).Window(none);
+        await Write(silo, "upd-ontime0001", soon.At);
+        await Write(silo, "upd-ontime0002", soon.At.AddDays(1));
         var meanwhile = await silo.Grains.Feed(FeedId.All).Window(none);
-        Assert.True(meanwhile.Version == before.Version || TimeProvider.System.GetUtcNow() >= soon, "an update was published before its time");
+        soon.Prepared();
+        Assert.True(meanwhile.Version == before.Version, "an update was published before its time");
 
         var after = await silo.Grains.Feed(FeedId.All).Watch(before.Version, none);
 
         Assert.Equal("upd-ontime0001", after!.Entries[0].Update.Value);
-        Assert.InRange(after.Entries[0].Published - soon, TimeSpan.Zero, TimeSpan.FromSeconds(30));
+        Assert.InRange(after.Entries[0].Published - soon.At, TimeSpan.Zero, TimeSpan.FromSeconds(30));
         Assert.Equal(UpdateState.Draft, (await silo.Grains.Update(new("upd-ontime0002")).Get(editor, none)).Value!.State);
-    }
+    });
 
     [Theory, OnDatabases]
-    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
+    public Task is_made_good_at_the_next_start(DatabaseKind kind) => Soon.Run(3, async soon =>
     {
         await using var database = await Databases.Fresh(kind);
-        DateTimeOffset soon;
         await using (var first = await SiloHost.Start(database, SiloHost.DemoFile))
         {
-            soon = TimeProvider.System.GetUtcNow().AddSeconds(3);
-            await Write(first, "upd-ontime0003", soon);
+            await Write(first, "upd-ontime0003", soon.At);
         }
 
         // Nothing may run when its time comes.
-        var wait = soon - TimeProvider.System.GetUtcNow();
-        await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero);
+        soon.Prepared();
+        await soon.Comes();
         await using var second = await SiloHost.Start(database, SiloHost.DemoFile);
 
         var it = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
         Assert.Equal((UpdateState.Published, null), (it.State, it.PublishAt));
         Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry => entry.Update.Value == "upd-ontime0003");
-    }
+    });
 
     private static async Task Write(SiloHost silo, string id, DateTimeOffset at)
     {

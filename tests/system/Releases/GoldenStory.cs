@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Bench.Loading;
+using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Tests.Releases;
 
@@ -130,23 +131,31 @@ internal sealed partial class GoldenStory(HttpClient by)
     /// <summary>One that comes out by itself, one that a rule keeps from it, one that waits and one that waits no more.</summary>
     private async Task Schedules()
     {
-        await Send(HttpMethod.Put, "/v1/networks/avsluttes", new { kind = "learning", name = "Avsluttes", from = "2020-01-01", to = "2099-12-31" },
-            "If-None-Match");
+        await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"), "If-None-Match");
         await Send(HttpMethod.Put, "/v1/networks/avsluttes/members:sync", new { members = new[] { new { member = "kbt", role = "coordinator" } } });
-        var (comes, missed) = (await Draft("Kommer ut"),
-            await Send("/v1/updates", new { owner = "kbt", texts = Texts("Kommer ikke ut"), networks = new[] { "avsluttes" } }));
         await Schedule(await Draft("Venter"), Later);
         var free = await Draft("Venter ikke");
         await Schedule(free, Later);
         await Send(HttpMethod.Delete, $"{free}/schedule");
 
-        var soon = TimeProvider.System.GetUtcNow().AddSeconds(3).ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-        await Schedule(comes, soon);
-        await Schedule(missed, soon);
-        await Send(HttpMethod.Put, "/v1/networks/avsluttes", new { kind = "learning", name = "Avsluttet", from = "2020-01-01", to = "2020-12-31" });
+        await Soon.Run(3, Publications);
+    }
+
+    private async Task Publications(Soon soon)
+    {
+        // An earlier attempt may have closed the network.
+        await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"));
+        var (comes, missed) = (await Draft("Kommer ut"),
+            await Send("/v1/updates", new { owner = "kbt", texts = Texts("Kommer ikke ut"), networks = new[] { "avsluttes" } }));
+        await Schedule(comes, In(soon.At));
+        await Schedule(missed, In(soon.At));
+        await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttet", "2020-12-31"));
+        soon.Prepared();
         await Until(comes, it => it.GetProperty("state").GetString() == "published");
         await Until(missed, it => !it.TryGetProperty("publishAt", out var at) || at.ValueKind == JsonValueKind.Null);
     }
+
+    private static object Network(string name, string to) => new { kind = "learning", name, from = "2020-01-01", to };
 
     /// <summary>One that is answered and given up, one that reminds, and one whose time runs out.</summary>
     private async Task Consultations()
@@ -167,13 +176,24 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, $"{there}/response/abandon", new { reason = "Trukket" });
         await Send(HttpMethod.Post, $"{there}/close");
 
-        var now = TimeProvider.System.GetUtcNow();
-        var reminds = await Found(
-            "Minner om", In(now.AddDays(1).AddSeconds(4)), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0, reminderDays = new[] { 1 } });
-        await Signing(reminds);
-        var passes = await Found(
-            "Går ut", In(TimeProvider.System.GetUtcNow().AddSeconds(2)), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0 });
+        await Soon.Run(4, Reminders);
+        await Soon.Run(2, PassedDeadline);
+    }
+
+    private async Task PassedDeadline(Soon soon)
+    {
+        var passes = await Found("Går ut", In(soon.At), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0 });
+        soon.Prepared();
         await Until(passes, it => it.GetProperty("state").GetString() == "closed" && it.GetProperty("response").GetString() == "abandoned");
+    }
+
+    private async Task Reminders(Soon soon)
+    {
+        // A day in Oslo, which has 23 or 25 hours twice a year.
+        var deadline = Oslo.DaysBefore(soon.At, -1);
+        var reminds = await Found("Minner om", In(deadline), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0, reminderDays = new[] { 1 } });
+        await Signing(reminds);
+        soon.Prepared();
         await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100",
             it => it.GetProperty("items").EnumerateArray().Any(one => one.GetProperty("type").GetString() == "consultation.centres_reminded"));
 
@@ -237,7 +257,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, $"{there}/response/comments/1/resolve");
     }
 
-    private static string In(DateTimeOffset at) => at.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+    private static string In(DateTimeOffset at) => at.ToUniversalTime().ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     /// <summary>An open one with the response of two centres begun.</summary>
     private async Task<string> Found(string title, string deadline, object plan)

@@ -9,25 +9,23 @@ namespace NetworkBackend.Tests.Start;
 public class StartingAfterADeadline
 {
     [Theory, OnDatabases]
-    public async Task keeps_to_where_it_was_moved_right_before_the_process_was_killed(DatabaseKind kind)
+    public Task keeps_to_where_it_was_moved_right_before_the_process_was_killed(DatabaseKind kind) => Soon.Run(5, async soon =>
     {
         await using var database = await Databases.Empty(kind);
-        DateTimeOffset soon;
         Uri later, sooner;
         await using (var first = await Server.On(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
             sooner = await Opened(first.Operator, TimeProvider.System.GetUtcNow().AddDays(1));
-            soon = TimeProvider.System.GetUtcNow().AddSeconds(5);
-            later = await Opened(first.Operator, soon);
-            await Move(first.Operator, later, soon.AddDays(1));
-            await Move(first.Operator, sooner, soon);
+            later = await Opened(first.Operator, soon.At);
+            await Move(first.Operator, later, soon.At.AddDays(1));
+            await Move(first.Operator, sooner, soon.At);
             await first.Kill();
         }
 
         // Nothing may run when its time comes.
-        var wait = soon - TimeProvider.System.GetUtcNow();
-        await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero);
+        soon.Prepared();
+        await soon.Comes();
         for (var start = 0; start < 2; start++)
         {
             await using var next = await Server.On(database);
@@ -36,7 +34,7 @@ public class StartingAfterADeadline
             Assert.Equal(1, changes.RootElement.GetProperty("items").GetArrayLength());
             await next.Kill();
         }
-    }
+    });
 
     private static async Task<Uri> Opened(HttpClient by, DateTimeOffset deadline)
     {

@@ -1,0 +1,57 @@
+using Xunit.Sdk;
+
+namespace NetworkBackend.Tests.Calendars;
+
+public class PreparingForAnInstant
+{
+    [Fact]
+    public async Task begins_again_if_it_came_first()
+    {
+        List<DateTimeOffset> instants = [];
+
+        await Soon.Run(1, async soon =>
+        {
+            instants.Add(soon.At);
+            if (instants.Count == 1)
+            {
+                await soon.Comes();
+            }
+
+            soon.Prepared();
+        });
+
+        Assert.True(instants.Count > 1 && instants[^1] > instants[0]);
+    }
+
+    [Fact]
+    public async Task hides_no_failure_while_there_is_time()
+    {
+        var failures = 0;
+
+        await Assert.ThrowsAsync<FailException>(() => Soon.Run(3600, soon =>
+        {
+            _ = soon.At;
+            failures++;
+            throw FailException.ForFailure("the product is wrong");
+        }));
+
+        Assert.Equal(1, failures);
+    }
+
+    [Fact]
+    public async Task hides_no_failure_after_the_preparation()
+    {
+        var failures = 0;
+
+        await Assert.ThrowsAsync<FailException>(() => Soon.Run(1, async soon =>
+        {
+            _ = soon.At;
+            soon.Prepared();
+            await soon.Comes();
+            failures++;
+            Assert.Fail("the product is wrong");
+        }));
+
+        Assert.Equal(1, failures);
+    }
+}
