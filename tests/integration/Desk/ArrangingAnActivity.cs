@@ -186,6 +186,8 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         Assert.Contains("0 kommer", organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Aktiviteten er gjennomført");
         Assert.Contains("0 var påmeldt", organiser.Text, StringComparison.Ordinal);
+        await organiser.Follow("Hvem kom?");
+        Assert.Equal("Hvem kom?", organiser.Page.QuerySelector("h1")!.TextContent);
         await organiser.Open($"{path}/referat");
         await organiser.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi snakket om håp."));
         await organiser.Open(path);

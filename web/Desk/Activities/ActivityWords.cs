@@ -94,6 +94,9 @@ internal static class ActivityWords
         public string ErasedOn => words["Alt dette slettes", "Alt dette blir sletta"];
         public string ForTheOrganisers => words["Beskjed til dem som arrangerer", "Beskjed til dei som arrangerer"];
 
+        public string TitleOfList(ActivityState state) =>
+            state is ActivityState.Held or ActivityState.Reported ? words["Hvem kom?", "Kven kom?"] : words.WhoComes;
+
         public string StateOf(ActivityState state) => state switch
         {
             ActivityState.Proposed => words["Utkast", "Utkast"],
