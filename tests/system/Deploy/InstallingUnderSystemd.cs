@@ -1,5 +1,3 @@
-using NetworkBackend.Tests.Start;
-
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The commands of docs/deployment.md and docs/backup.md, under a real systemd and behind a real nginx.</summary>
@@ -11,9 +9,7 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
     [DebianFact]
     public async Task serves_returns_after_a_crash_restores_a_backup_and_keeps_private_links_out_of_the_log()
     {
-        // The first command unpacks the archive, which InstallingAPackage does.
-        var steps = string.Join('\n', Commands("## systemd", until: "**SQLite instead**").Where(it => !it.StartsWith("tar ", StringComparison.Ordinal)));
-        await machine.Do(steps.Replace("Password=…", "Password=hemmelig", StringComparison.Ordinal), "hemmelig\nhemmelig\n");
+        await machine.Do(SystemdManual.Installation.Replace("Password=…", "Password=hemmelig", StringComparison.Ordinal), "hemmelig\nhemmelig\n");
         await machine.Do(Ready);
         Assert.StartsWith("rbs_", await machine.Do("cat /var/lib/network-backend/operator.key"), StringComparison.Ordinal);
 
@@ -23,7 +19,7 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
 
         await machine.Do("systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump");
         Assert.Contains("network-backend-backup.timer", await machine.Do("systemctl list-timers --no-pager"), StringComparison.Ordinal);
-        await machine.Do(Block("backup.md", "### Restore"));
+        await machine.Do(SystemdManual.Restore);
         await machine.Do(Ready);
         await machine.Do("sh /opt/network-backend/as-service.sh --verify");
 
@@ -58,24 +54,5 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
         Assert.Contains(" GET /pamelding 303 ", log, StringComparison.Ordinal);
         Assert.DoesNotContain("hemmelig", log, StringComparison.Ordinal);
         Assert.DoesNotContain("127.0.0.1", log, StringComparison.Ordinal);
-    }
-
-    /// <summary>The first indented block after a text.</summary>
-    private static string Block(string page, string after)
-    {
-        var text = Page(page);
-        return string.Join('\n', text[text.IndexOf(after, StringComparison.Ordinal)..].Split('\n')
-            .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal)).TakeWhile(it => it.Length > 0));
-    }
-
-    private static string Page(string name) => File.ReadAllText(Path.Combine(Repository.Root, "docs", name));
-
-    /// <summary>The indented lines of a section, up to a text in it.</summary>
-    private static IEnumerable<string> Commands(string heading, string until)
-    {
-        var page = Page("deployment.md");
-        var section = page[page.IndexOf($"\n{heading}\n", StringComparison.Ordinal)..];
-        return section[..section.IndexOf(until, StringComparison.Ordinal)].Split('\n').Where(it => it.StartsWith("       ", StringComparison.Ordinal))
-            .Select(it => it.Trim());
     }
 }

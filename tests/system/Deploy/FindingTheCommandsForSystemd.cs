@@ -1,0 +1,19 @@
+namespace NetworkBackend.Tests.Deploy;
+
+/// <summary>The small form of <see cref="InstallingUnderSystemd"/>: a reworded page must not hide its commands until the next long run.</summary>
+public class FindingTheCommandsForSystemd
+{
+    [Fact]
+    public void finds_the_installation_from_the_secrets_to_the_start()
+    {
+        Assert.StartsWith("install -d -m 700 /etc/network-backend\n", SystemdManual.Installation, StringComparison.Ordinal);
+        Assert.EndsWith("\nsystemctl enable --now network-backend network-backend-backup.timer", SystemdManual.Installation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void finds_the_restore_from_the_choice_of_a_backup_to_the_start()
+    {
+        Assert.StartsWith("    backup=", SystemdManual.Restore, StringComparison.Ordinal);
+        Assert.EndsWith(" systemctl start network-backend", SystemdManual.Restore, StringComparison.Ordinal);
+    }
+}
