@@ -45,7 +45,9 @@ fi
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')
 NETWORK_TEST_WRITE=1 "${golden[@]}"
 "${golden[@]}" --no-build
-git add "tests/Releases/$version"
+# The manual installs the newest release, also while the next one is being written.
+sed -i -E "s/(network-backend[:-])[0-9]+\.[0-9]+\.[0-9]+/\1$version/g" docs/deployment.md
+git add "tests/Releases/$version" docs/deployment.md
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)
 tag_earlier
@@ -53,8 +55,7 @@ tag "$version" "$commit"
 
 echo "$commit" >"tests/Releases/$version/commit"
 sed -i "s/<Version>$version</<Version>$next</" Directory.Build.props
-sed -i "s/network-backend:$version/network-backend:$next/; s/newTag: $version/newTag: $next/" deploy/compose.yaml deploy/kubernetes/*.yaml docs/deployment.md
-sed -i "s/network-backend-$version/network-backend-$next/g" docs/deployment.md
+sed -i "s/network-backend:$version/network-backend:$next/; s/newTag: $version/newTag: $next/" deploy/compose.yaml deploy/kubernetes/*.yaml
 git add "tests/Releases/$version/commit"
 git commit -q -am "Begin $next"
 echo "$version is released. Add $next to the table in docs/upgrade.md when it needs more than an ordinary upgrade. Then: git push --follow-tags"

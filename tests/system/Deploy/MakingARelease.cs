@@ -32,7 +32,7 @@ public sealed class MakingARelease
         foreach (var (file, text) in new[]
         {
             (".gitignore", "/bin\n"), ("Directory.Build.props", "<Version>0.2.0</Version>\n"), ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
-            ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"), ("docs/deployment.md", "`network-backend:0.2.0`\n"),
+            ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"), ("docs/deployment.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
             ("docs/releases.md", notes), ("docs/upgrade.md", "# Upgrade\n\n## 0.2.0\n\n- Stop first.\n"), ("tests/Releases/0.1.0/data", "then"),
             ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
             ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
@@ -61,8 +61,12 @@ public sealed class MakingARelease
         Assert.DoesNotContain("- Updates.", notes, StringComparison.Ordinal);
         Assert.Equal(await Run("git", "rev-parse", "v0.2.0^{commit}"), await Run("cat", "tests/Releases/0.2.0/commit"));
         Assert.Equal("0 now", await Run("git", "show", "v0.2.0:tests/Releases/0.2.0/data"));
-        Assert.All(["deploy/compose.yaml", "deploy/kubernetes/silos.yaml", "docs/deployment.md", "Directory.Build.props"],
+        Assert.All(["deploy/compose.yaml", "deploy/kubernetes/silos.yaml", "Directory.Build.props"],
             it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal));
+        foreach (var commit in new[] { "v0.2.0", "HEAD" })
+        {
+            Assert.Equal("0 network-backend:0.2.0 network-backend-0.2.0.tar.gz", await Run("git", "show", $"{commit}:docs/deployment.md"));
+        }
 
         await Run("git", "tag", "-d", "v0.2.0");
         Assert.StartsWith("0 v0.2.0 is set", await Run("bash", "deploy/release.sh", "--tags"), StringComparison.Ordinal);
