@@ -16,8 +16,8 @@ internal static class SignInWords
             "Du loggar inn med ei lenke. Be ein leiar på senteret ditt om ei, òg om du har mista den du hadde."];
         public string LinkOrCode => words["Har du lenken et annet sted? Lim den inn her.", "Har du lenka ein annan stad? Lim ho inn her."];
         public string LinkEnded => words[
-            "Lenken virker ikke. Den kan være brukt, for gammel eller trukket tilbake. Be en leder på senteret ditt om en ny. Driver du nettstedet, får du en ny når serveren starter på nytt.",
-            "Lenka verkar ikkje. Ho kan vere brukt, for gammal eller trekt tilbake. Be ein leiar på senteret ditt om ei ny. Driv du nettstaden, får du ei ny når tenaren startar på nytt."];
+            "Lenken virker ikke. Sjekk at du fikk med hele lenken, og ikke noe mer. Ellers er den brukt, for gammel eller trukket tilbake. Be da en leder på senteret ditt om en ny. Driver du nettstedet, får du en ny når serveren starter på nytt.",
+            "Lenka verkar ikkje. Sjekk at du fekk med heile lenka, og ikkje noko meir. Elles er ho brukt, for gammal eller trekt tilbake. Be då ein leiar på senteret ditt om ei ny. Driv du nettstaden, får du ei ny når tenaren startar på nytt."];
         public string ForWhom => words["Hvem vil du arbeide for?", "Kven vil du arbeide for?"];
         public string AnotherOrganisation => words["Skal du arbeide for et annet senter?", "Skal du arbeide for eit anna senter?"];
         public string SignedOut => words["Du er logget ut", "Du er logga ut"];
