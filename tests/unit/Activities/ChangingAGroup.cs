@@ -17,6 +17,15 @@ public class ChangingAGroup
         Assert.Equal("registration.party_too_large", Word(grown.Resize(Id(2), 5, Noon)));
     }
 
+    [Theory]
+    [InlineData(3, "yes")]
+    [InlineData(4, "registration.party_too_large")]
+    public void stops_at_the_largest_party_although_seats_are_free(int party, string outcome)
+    {
+        var roomy = OpenWith(new(new(20, []), null, null), rules: SeatRules.Usual with { LargestParty = 3 }).Come(1);
+        Assert.Equal(outcome, Word(roomy.Resize(Id(1), party, Noon)));
+    }
+
     [Fact]
     public void gives_what_becomes_free_to_the_next()
     {

@@ -88,6 +88,13 @@ public class HoldingAndReporting
     }
 
     [Fact]
+    public void lets_only_organisers_take_back_a_tick()
+    {
+        var there = come.After(it => it.Attend(Editor(Kbt), Id(1), Starts));
+        Assert.Equal("activity.not_organiser", Word(there.TakeBackAttendance(Editor(Bikuben), Id(1))));
+    }
+
+    [Fact]
     public void counts_those_who_waited_and_came_anyway()
     {
         var full = OpenWith(new(new(1, []), null, null)).Come([1, 2, 3]).After(it => it.Attend(Editor(Sagatun), Id(1), Starts));

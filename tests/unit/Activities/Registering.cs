@@ -34,6 +34,18 @@ public class Registering
         Assert.Equal("yes", Word(two.Register(Editor(Kbt), Id(1), other, [], Noon)));
     }
 
+    [Theory]
+    [InlineData(true, "yes")]
+    [InlineData(false, "registration.for_others")]
+    public void by_a_partner_that_co_organises_needs_the_details_of_the_person(bool hasDetails, string outcome)
+    {
+        var profile = Profile with { Partners = [new(Bikuben, PartnerRole.CoOrganiser)] };
+        var shared = two with { Facts = two.Facts! with { Profile = profile } };
+        RegistrantDetails details = new("Kari Nordmann", "kari@example.org", Phone: null, Note: null, ExternalId: null);
+        var other = Come() with { Person = Person(7).Person, Details = hasDetails ? details : null };
+        Assert.Equal(outcome, Word(shared.Register(Editor(Bikuben), Id(1), other, [], Noon)));
+    }
+
     [Fact]
     public void happens_once_for_a_person_until_it_is_taken_back()
     {

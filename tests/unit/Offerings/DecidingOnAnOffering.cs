@@ -74,6 +74,23 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
+    public void lets_no_other_centre_count_who_came() =>
+        Assert.Equal(OfferingRefusals.NotAnEditor, published.Count(stranger, new(2026, 12, 21), 3, new(2026, 12, 21)).Refusal);
+
+    /// <summary>A text may name somebody, and nothing can be erased from the event log.</summary>
+    [Fact]
+    public void keeps_every_written_text_out_of_the_event_log()
+    {
+        const string Name = "Kari Nordmann";
+        var written = group with
+        {
+            Texts = [new("nb", Name, Name)], Price = Name, FirstTime = Name, Place = group.Place with { Venue = Name, Address = Name },
+            Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: Name)),
+        };
+        Assert.DoesNotContain(Name, JournalJson.Write(OfferingTexts.Hashed(written)), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void forgets_a_month_later_why_a_date_was_cancelled()
     {
         var times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "hash"));

@@ -1,0 +1,53 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Files;
+
+namespace NetworkBackend.Tests.Files;
+
+public class DecidingOnAFile
+{
+    private static readonly FileId id = new("fil-bbbbbbbbbbbb");
+    private static readonly Caller editor = new(null, new("sagatun"), Role.Editor, [], null);
+    private static readonly StoredFile stored = StoredFile.None with { Owner = new("sagatun") };
+    private static readonly ReplacedFile earlier = new(new("sagatun"), new("fil-aaaaaaaaaaaa"), Last: 2);
+
+    private static readonly FileDraft report = new(
+        new("sagatun"), Replaces: null, "rapport.pdf", "application/pdf", Length: 100, "hash", new("upload", "secret"),
+        new("", FileReading.Nothing));
+
+    private static readonly FileDraft replacement = report with { Replaces = earlier.Address };
+
+    [Fact]
+    public void refuses_to_store_it_for_a_reader() => Assert.Equal(
+        FileRefusals.NotAnEditor,
+        StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, isCentre: true, replaced: null).Refusal);
+
+    [Fact]
+    public void stores_a_replacement_as_the_next_version_at_the_same_address() => Assert.Equal(
+        new FileStored(report.Owner, report.Hash, earlier.Address, Number: 3),
+        Assert.Single(StoredFile.None.Store(id, editor, replacement, isCentre: true, earlier).Events));
+
+    [Fact]
+    public void refuses_to_replace_the_file_of_another_centre() => Assert.Equal(
+        FileRefusals.NothingToReplace,
+        StoredFile.None.Store(id, editor, replacement, isCentre: true, earlier with { Owner = new("kbt") }).Refusal);
+
+    [Fact]
+    public void refuses_to_remove_the_file_of_another_centre() => Assert.Equal(
+        FileRefusals.NotAnEditor, stored.Remove(editor with { Organisation = new("kbt") }, isShown: false, wasPublic: false).Refusal);
+
+    [Theory]
+    [InlineData(true, "file.is_shown")]
+    [InlineData(false, null)]
+    public void lets_an_editor_remove_it_only_if_nothing_shows_it(bool isShown, string? refusal) =>
+        Assert.Equal(refusal, stored.Remove(editor, isShown, wasPublic: true).Refusal?.Code);
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public void lists_its_removal_as_a_public_change_only_if_it_was_public(bool wasPublic, int changes)
+    {
+        FileRemoved removed = new(wasPublic);
+        var rows = new FileDefinition().Rows(new(id.Value, removed, stored, stored.With(removed), Version: 2, DateTimeOffset.UnixEpoch));
+        Assert.Equal(changes, rows.Count(it => it.Sql.StartsWith("INSERT INTO change ", StringComparison.Ordinal)));
+    }
+}

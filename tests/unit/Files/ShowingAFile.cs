@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using NetworkBackend.Files;
+using NetworkBackend.Pages;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Tests.Files;
+
+/// <summary>The audience in a file's row decides who may download it.</summary>
+public class ShowingAFile
+{
+    private static readonly FileId report = new("fil-aaaaaaaaaaaa");
+    private static readonly DateTimeOffset now = new(2026, 12, 21, 12, 0, 0, TimeSpan.Zero);
+
+    [Theory]
+    [InlineData(Audience.Public, PictureAudience.Everybody)]
+    [InlineData(Audience.Members, PictureAudience.Members)]
+    public void in_a_published_update_gives_it_the_audience_of_the_update(Audience ofUpdate, PictureAudience ofFile) =>
+        Assert.Equal(ofFile, AudienceOfFile(UpdateState.Published, ofUpdate));
+
+    [Theory]
+    [InlineData(UpdateState.Draft)]
+    [InlineData(UpdateState.Inviting)]
+    [InlineData(UpdateState.Withdrawn)]
+    public void in_an_update_that_is_not_published_keeps_it_for_the_staff(UpdateState state) =>
+        Assert.Equal(PictureAudience.Staff, AudienceOfFile(state, Audience.Public));
+
+    [Fact]
+    public void on_a_page_is_for_the_staff_once_the_page_drops_it()
+    {
+        EditablePage before = new() { Files = [report] };
+        PageWritten written = new([], now);
+        var rows = FileUses.Rows(new AppliedEvent<EditablePage, PageEvent>("om", written, before, before.With(written), Version: 2, now));
+        Assert.Equal(PictureAudience.Staff, (PictureAudience)(long)ValuesOf(rows, "UPDATE file_use SET audience")[0]!);
+    }
+
+    /// <summary>The rows follow from the states before and after, whatever the event.</summary>
+    private static PictureAudience AudienceOfFile(UpdateState state, Audience audience)
+    {
+        ImmutableArray<FileId> files = [report];
+        var said = Update.None.Said with { Audience = audience, Files = files };
+        var after = Update.None with { State = state, HadFiles = true, Said = said };
+        var rows = FileUses.Rows(new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now));
+        return (PictureAudience)ValuesOf(rows, "INSERT INTO file_use").OfType<long>().Single();
+    }
+
+    private static ImmutableArray<object?> ValuesOf(ImmutableArray<Statement> rows, string beginning) =>
+        Assert.Single(rows, it => it.Sql.StartsWith(beginning, StringComparison.Ordinal)).Values;
+}

@@ -1,0 +1,65 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Search;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.Offerings;
+
+/// <summary>A group of sagatun that meets on Mondays.</summary>
+public class ShowingAnOffering
+{
+    private const string Id = "off-aaaaaaaaaaaa";
+
+    private static readonly DateTimeOffset now = new(2026, 12, 21, 12, 0, 0, TimeSpan.Zero);
+
+    private static readonly OfferingFacts group = new(
+        OfferingKind.SelfHelpGroup, [new("nb", "Gruppe", "")], [], [], [], null,
+        WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(18, 0), new(20, 0))] },
+        OfferingAccess.WalkIn, new("Hamar", null, null, []), null);
+
+    private static readonly Offering draft = Offering.None.With(new OfferingWritten(new("sagatun"), group, now));
+    private static readonly Offering draftForMembers = draft with { Facts = group with { MembersOf = [new("recovery")] } };
+
+    [Theory]
+    [InlineData(OfferingState.Published, 1)]
+    [InlineData(OfferingState.Draft, 0)]
+    [InlineData(OfferingState.Paused, 0)]
+    [InlineData(OfferingState.Ended, 0)]
+    public void in_calendars_lasts_only_while_it_is_published(OfferingState state, int series)
+    {
+        OfferingView view = new(new(Id), Version: 1, draft.Owner, state, group, now, Years: [], Counts: []);
+        Assert.Equal(series, CalendarSeries.Of(view, today: new(2026, 12, 21)).Series.Length);
+    }
+
+    [Fact]
+    public void to_members_waits_until_it_is_published() =>
+        Assert.False(draftForMembers.IsSeenBy(new Caller(null, new("kbt"), Role.Editor, [], null), isMember: true));
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void in_the_public_search_leaves_out_one_for_members(bool isForMembers, bool isFound)
+    {
+        var document = Assert.Single(RowsOfPublishing(isForMembers), it => Inserts(it, SearchDocument.Table));
+        Assert.Equal(isFound, document.Values.OfType<string>().SelectMany(it => it.Split(' ')).Contains(SearchLabels.Public));
+    }
+
+    [Theory]
+    [InlineData(false, "change")]
+    [InlineData(true, "member_change")]
+    public void among_the_changes_tells_only_its_audience(bool isForMembers, string table)
+    {
+        var change = Assert.Single(RowsOfPublishing(isForMembers), it => it.Values.Contains("offering.published"));
+        Assert.True(Inserts(change, table), change.Sql);
+    }
+
+    private static Statement[] RowsOfPublishing(bool isForMembers)
+    {
+        var before = isForMembers ? draftForMembers : draft;
+        OfferingMoved published = new(OfferingState.Published, now);
+        return [.. new OfferingDefinition().Rows(new(Id, published, before, before.With(published), Version: 2, now))];
+    }
+
+    private static bool Inserts(Statement row, string table) => row.Sql.StartsWith($"INSERT INTO {table} ", StringComparison.Ordinal);
+}
