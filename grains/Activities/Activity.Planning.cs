@@ -93,12 +93,17 @@ internal sealed partial record Activity
         _ => new OrganiserAccepted(centre),
     };
 
-    /// <summary>Declines the invitation, or withdraws from an activity that the centre had accepted.</summary>
+    /// <summary>
+    /// Declines the invitation, or withdraws from an activity that the centre had accepted. That ends the link for the door, because every
+    /// organiser may have seen it.
+    /// </summary>
     public Decision<ActivityEvent> Leave(Caller by, OrganisationId centre) => (ForAnswering(by, centre), ConsentOf(centre)) switch
     {
         ({ } refusal, _) => refusal,
         (_, ConsentState.Owner) => ActivityRefusals.OwnerInvited,
         (_, ConsentState.Declined or ConsentState.Withdrawn) => Decision.AlreadySo,
+        (_, ConsentState.Accepted) when Door is not null =>
+            ImmutableArray.Create<ActivityEvent>(new DoorLinkWithdrawn(), new OrganiserWithdrew(centre)),
         (_, ConsentState.Accepted) => new OrganiserWithdrew(centre),
         _ => new OrganiserDeclined(centre),
     };

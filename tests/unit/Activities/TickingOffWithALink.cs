@@ -32,6 +32,22 @@ public class TickingOffWithALink
     }
 
     [Fact]
+    public void ends_when_another_organiser_leaves()
+    {
+        var left = come.After(it => it.Leave(Editor(Kbt), Kbt));
+
+        Assert.Equal("activity.no_door_link", Word(left.TickOff(come.Door!, Id(1), isHere: true, Starts)));
+    }
+
+    [Fact]
+    public void goes_on_when_an_invited_centre_declines()
+    {
+        var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null))).After(it => it.Leave(Editor(Bikuben), Bikuben));
+
+        Assert.Equal("yes", Word(declined.TickOff(come.Door!, Id(1), isHere: true, Starts)));
+    }
+
+    [Fact]
     public void is_possible_until_the_day_after()
     {
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
