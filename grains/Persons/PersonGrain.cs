@@ -45,10 +45,12 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
         return await View(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation) =>
-        await View(
-            await Record(command, it => it.Revoke(command.By, organisation), new([], [AttentionGrain.Forget(Id, organisation)]), cancellation), command.By,
-            cancellation);
+    public async Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation)
+    {
+        AppendExtras extras = new([], [AttentionGrain.Forget(Id, organisation), UnsavedTextGrain.Forget(Id, organisation)]);
+        var outcome = await Record(command, it => it.Revoke(command.By, organisation), extras, cancellation);
+        return await View(outcome, command.By, cancellation);
+    }
 
     public async Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -75,10 +77,14 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
             """,
             Act,
             cancellation);
-        return new PersonExport(await View(durable, by, cancellation), keys, acts)
+        var unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation);
+
+        // A leader can make a key in a colleague's name, and must not read with it what belongs to an earlier employer.
+        bool IsShown(OrganisationId? of) => by.IsOperator || of == by.Organisation;
+        return new PersonExport(await View(durable, by, cancellation), [.. keys.Where(it => IsShown(it.Request.Organisation))], acts)
         {
             Registrations = await Registrants.MadeWith(readModel, by, Id, cancellation),
-            Unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation),
+            Unsaved = [.. unsaved.Where(it => IsShown(it.Organisation))],
         };
     }
 

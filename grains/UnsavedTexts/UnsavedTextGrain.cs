@@ -88,6 +88,10 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
     /// <summary>Erases everything that a person typed.</summary>
     public static Statement Forget(PersonId person) => Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value}") with { Erases = true };
 
+    /// <summary>Erases what a person typed for one organisation.</summary>
+    public static Statement Forget(PersonId person, OrganisationId organisation) =>
+        Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}") with { Erases = true };
+
     /// <summary>All unsaved texts of a person, of one organisation or of all, with their fields.</summary>
     public static async Task<ImmutableArray<UnsavedText>> Of(IReadModel readModel, PersonId person, OrganisationId? of, CancellationToken cancellation) =>
     [

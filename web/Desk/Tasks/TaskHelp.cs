@@ -23,8 +23,11 @@ internal static class TaskHelp
                     "Det du skriver, blir tatt vare på mens du skriver. Åpne siden igjen, så står det der, også på en annen telefon.",
                     "Det du skriv, blir teke vare på medan du skriv. Opne sida igjen, så står det der, òg på ein annan telefon."],
                 words[
-                    "Bare du ser det. Det blir slettet når du lagrer, og senest etter 30 dager.",
-                    "Berre du ser det. Det blir sletta når du lagrar, og seinast etter 30 dagar."],
+                    "Kollegene ser det ikke i skjemaet. Men en leder og de som drifter nettstedet, kan hente det fram.",
+                    "Kollegaene ser det ikkje i skjemaet. Men ein leiar og dei som driftar nettstaden, kan hente det fram."],
+                words[
+                    "Det blir slettet når du lagrer, når du slutter ved senteret, og senest etter 30 dager.",
+                    "Det blir sletta når du lagrar, når du sluttar ved senteret, og seinast etter 30 dagar."],
                 words["Bilder og filer må du velge på nytt.", "Bilde og filer må du velje på nytt."]),
             new(words["Skrive på det samme som en annen", "Skrive på det same som ein annan"],
                 words["Endrer dere forskjellige steder i teksten, blir alt med.", "Endrar de ulike stader i teksten, blir alt med."],
