@@ -144,13 +144,12 @@ internal sealed class CommitQueue : IAsyncDisposable
         try
         {
             FailurePoint.Reach("before-transaction", items.Any(it => it is AppendItem { Request.IsWithoutEvents: false }));
-            var commit = new BatchCommit(items, heads, key.Bytes, database.Inserts, claim);
-            var outcome = await database.Write(commit.Run);
+            var (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, session));
             if (outcome.Failed is { } failed)
             {
                 commit.Forget();
                 return failed is { IsRepeated: true, Item: { } repeated }
-                    ? failed with { Result = await database.Write(session => commit.First(session, repeated)) } : failed;
+                    ? failed with { Result = await database.WriteWithRetry(session => commit.First(session, repeated)) } : failed;
             }
 
             commit.Remember();
@@ -175,6 +174,13 @@ internal sealed class CommitQueue : IAsyncDisposable
             // A bug in one of the requests; it is unknown which.
             return new(null, null, error);
         }
+    }
+
+    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Attempt(List<WriteItem> items, ISession session)
+    {
+        BatchCommit commit = new(items, heads, key.Bytes, database.Inserts, claim);
+        return (commit, await commit.Run(session));
     }
 
     private static void Complete(WriteItem item, BatchCommit.FailedItem failed)

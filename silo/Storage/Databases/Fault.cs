@@ -23,4 +23,11 @@ internal static class Faults
     public static StorageException ToException(this Fault fault) => fault == Fault.Full
         ? new("storage.full", "The server's disk is full, and nothing was written. Tell the operator, and send the same request again later.")
         : new("storage.unavailable", "The database is unavailable. Send the same request again, with the same `Idempotency-Key`. It is carried out only once.");
+
+    /// <summary>The same with PostgreSQL's error code, if any. It is in the message, because gateways cannot deserialise the driver's types.</summary>
+    public static StorageException ToException(this Fault fault, string? sqlState)
+    {
+        var error = fault.ToException();
+        return sqlState is null ? error : new(error.Code, $"{error.Message} PostgreSQL reported SQLSTATE {sqlState}.");
+    }
 }

@@ -51,6 +51,13 @@ internal interface IDatabase : IAsyncDisposable
     Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false);
 
     /// <summary>
+    /// Like <see cref="Write"/>, but runs the work once more if the database failed and certainly did not commit it. The work must keep no
+    /// state from its first attempt. SQLite has no connection that could be lost, and makes one attempt.
+    /// </summary>
+    /// <exception cref="StorageException">The database is unavailable.</exception>
+    Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => Write(work);
+
+    /// <summary>
     /// Removes overwritten and deleted data from the files, if the database allows it: SQLite does, PostgreSQL does not
     /// (docs/operations.md#erased-data). Safe to repeat.
     /// </summary>

@@ -12,6 +12,9 @@ internal sealed partial class PostgresDatabase : IDatabase
 {
     private const int OldestVersion = 150000;
 
+    /// <summary>The SQLSTATE with which PostgreSQL ends a transaction that was idle for too long.</summary>
+    private const string IdleInTransaction = "25P03";
+
     private readonly ILogger<PostgresDatabase> log;
     private readonly NpgsqlDataSource writers;
     private readonly NpgsqlDataSource locks;
@@ -75,30 +78,9 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public string Translate(string script) => PostgresDialect.Translate(script);
 
-    public async Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false)
-    {
-        try
-        {
-            await using var session = await PostgresSession.Begin(writers, hasNoTimeLimit, held);
-            if (hasNoTimeLimit)
-            {
-                await session.Script("SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0");
-                await session.Script(StalledSessions.Exempt);
-            }
+    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) => Write(work, hasNoTimeLimit, mayRetry: false);
 
-            return await work(session);
-        }
-        catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
-        {
-            Recover(writers, error);
-            if (error is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable })
-            {
-                await EndStalledSessions();
-            }
-
-            throw PostgresDialect.ToFault(error).ToException();
-        }
-    }
+    public Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => Write(work, hasNoTimeLimit: false, mayRetry: true);
 
     /// <summary>Does nothing: <see cref="ErasedTables"/> writes the tables anew at night, because that blocks everybody.</summary>
     public Task<bool> TryForget() => Task.FromResult(true);
@@ -129,6 +111,40 @@ internal sealed partial class PostgresDatabase : IDatabase
         StartRefusedException.ThrowIf(sentence);
     }
 
+    private async Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit, bool mayRetry)
+    {
+        PostgresSession? session = null;
+        try
+        {
+            await using (session = await PostgresSession.Begin(writers, hasNoTimeLimit, held))
+            {
+                if (hasNoTimeLimit)
+                {
+                    await session.Script("SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0");
+                    await session.Script(StalledSessions.Exempt);
+                }
+
+                return await work(session);
+            }
+        }
+        catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+        {
+            var (fault, state) = (PostgresDialect.ToFault(error), (error as PostgresException)?.SqlState);
+
+            // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
+            var isRolledBack = session is not { HasSentCommit: true } || state == IdleInTransaction;
+            var willRetry = mayRetry && isRolledBack && fault == Fault.Unavailable;
+            Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
+            Recover(writers, error);
+            if (state == PostgresErrorCodes.LockNotAvailable)
+            {
+                await EndStalledSessions();
+            }
+
+            return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
+        }
+    }
+
     private async Task EndStalledSessions()
     {
         foreach (var place in await Read(StalledSessions.End(transactionPatience), row => row.Text("place"), CancellationToken.None))
@@ -148,24 +164,25 @@ internal sealed partial class PostgresDatabase : IDatabase
             }
             catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
             {
+                Failed(LogLevel.Error, error);
+
                 // Idle connections may be broken. A read can safely be repeated after clearing the pool.
                 if (Recover(Source, error) && !again)
                 {
                     continue;
                 }
 
-                throw Fault.Unavailable.ToException();
+                throw Fault.Unavailable.ToException((error as PostgresException)?.SqlState);
             }
         }
     }
 
     /// <summary>Clears the pool after a connection error. True if it was one.</summary>
-    private bool Recover(NpgsqlDataSource source, Exception error)
+    private static bool Recover(NpgsqlDataSource source, Exception error)
     {
-        Failed(error);
         var isLost = error switch
         {
-            PostgresException { SqlState: ['5', '7', 'P', ..] or ['0', '8', ..] or "25P03" } => true,
+            PostgresException { SqlState: ['5', '7', 'P', ..] or ['0', '8', ..] or IdleInTransaction } => true,
             PostgresException => false,
 
             // All connections are busy, not broken. The driver has no other sign of it.
@@ -181,8 +198,8 @@ internal sealed partial class PostgresDatabase : IDatabase
         return isLost;
     }
 
-    [LoggerMessage(LogLevel.Error, "A database operation failed")]
-    private partial void Failed(Exception error);
+    [LoggerMessage("A database operation failed")]
+    private partial void Failed(LogLevel level, Exception error);
 
     [LoggerMessage(LogLevel.Warning, "The server on {Place} hung in a transaction and kept others from writing, so its transaction was rolled back")]
     private partial void EndedStalled(string place);

@@ -17,6 +17,9 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
 
     private Task? committing;
 
+    /// <summary>False as long as PostgreSQL cannot have committed the transaction.</summary>
+    public bool HasSentCommit => committing is not null;
+
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
     public static async Task<PostgresSession> Begin(NpgsqlDataSource writers, bool hasNoTimeLimit, PostgresLock? held)
     {

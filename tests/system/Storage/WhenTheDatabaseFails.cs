@@ -30,22 +30,18 @@ public class WhenTheDatabaseFails
     }
 
     [PostgresFact]
-    public async Task a_lost_connection_is_told_and_made_anew()
+    public async Task a_lost_connection_is_made_anew()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a"));
         for (var i = 0; i < 5; i++)
         {
-            await Databases.Administer(await Databases.Server(), $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'");
+            await Databases.Administer(
+                await Databases.Server(), $"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{Name(database)}'");
 
             Assert.Equal(i + 1, (await storage.Read("update/u:1")).Length);
-            var result = await Try(() => storage.Append(Request("update/u:1", i + 1, "b")));
-            Assert.True(result is null or AppendResult.Appended);
-            if (result is null)
-            {
-                Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", i + 1, "b")));
-            }
+            Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", i + 1, "b")));
         }
     }
 

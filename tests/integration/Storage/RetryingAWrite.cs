@@ -1,0 +1,108 @@
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Databases;
+using Npgsql;
+using static NetworkBackend.Tests.Storage.OpenStorage;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>PostgreSQL ends a transaction of a server that stood still, or its connection breaks.</summary>
+public class RetryingAWrite
+{
+    private const string Rows = "SELECT count(*) AS number FROM installation WHERE name = 'retried'";
+    private int attempts;
+
+    [PostgresFact]
+    public async Task hides_a_lost_connection_from_an_append()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await Open(database);
+        await storage.Run("CREATE SEQUENCE attempts");
+        Statement endsTheFirst = new("SELECT pg_terminate_backend(pg_backend_pid()) WHERE nextval('attempts') = 1", []);
+
+        var result = await storage.Append(Request("update/u:1", 0) with { Events = [new("a", "{}", [endsTheFirst])] });
+
+        Assert.Equal(new AppendResult.Appended(1), result);
+        Assert.Equal([2], await storage.Numbers("SELECT last_value AS number FROM attempts"));
+        Assert.Null((await storage.Verify()).Break);
+    }
+
+    [PostgresFact]
+    public async Task happens_after_a_pause_between_two_statements() => await PausesOnce(session => session.Script("SELECT 1"));
+
+    [PostgresFact]
+    public async Task happens_after_a_pause_right_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
+
+    [PostgresFact]
+    public async Task happens_only_once_and_names_the_cause()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await Open(database);
+
+        var error = await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
+        {
+            attempts++;
+            return await session.Execute($"SELECT pg_terminate_backend(pg_backend_pid())");
+        }));
+
+        Assert.Equal((2, "storage.unavailable"), (attempts, error.Code));
+        Assert.Contains($"SQLSTATE {PostgresErrorCodes.AdminShutdown}", error.Message, StringComparison.Ordinal);
+    }
+
+    [PostgresFact]
+    public async Task does_not_happen_if_the_connection_broke_during_the_commit()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await Open(database);
+        await storage.Run(
+            """
+            CREATE FUNCTION leave() RETURNS trigger LANGUAGE plpgsql
+              AS $$ BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(60); RETURN NULL; END $$;
+            CREATE CONSTRAINT TRIGGER leaving AFTER INSERT ON installation INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION leave()
+            """);
+
+        await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
+        {
+            await Insert(session);
+            await session.Commit();
+            return true;
+        }));
+
+        Assert.Equal(1, attempts);
+    }
+
+    private async Task PausesOnce(Func<ISession, ValueTask> afterPause)
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await Open(database);
+
+        await storage.Database.WriteWithRetry(async session =>
+        {
+            await Insert(session);
+            if (attempts == 1)
+            {
+                await PauseUntilEnded(session, storage);
+            }
+
+            await afterPause(session);
+            await session.Commit();
+            return true;
+        });
+
+        Assert.Equal(2, attempts);
+        Assert.Equal([1], await storage.Numbers(Rows));
+    }
+
+    private static async Task PauseUntilEnded(ISession session, OpenStorage storage)
+    {
+        var backend = await session.Query(
+            $"SELECT pg_backend_pid()::bigint AS pid, set_config('idle_in_transaction_session_timeout', '10', true)", row => row.Long("pid"));
+        await Waiting.Until(async () => !(await storage.Numbers("SELECT pid::bigint AS number FROM pg_stat_activity")).Contains(backend[0]));
+    }
+
+    private async Task Insert(ISession session)
+    {
+        attempts++;
+        await session.Execute($"INSERT INTO installation (name, value) VALUES ('retried', 'yes')");
+    }
+}
