@@ -36,9 +36,12 @@ internal static class SessionCookies
     /// <param name="http">The request.</param>
     /// <param name="session">The key that was issued for the session.</param>
     /// <param name="isShared">True on a shared computer: the cookie is deleted when the browser closes.</param>
-    public static void Begin(HttpContext http, KeyView session, bool isShared) =>
-        http.Response.Cookies.Append(
-            NameOf(http.Request, session.Request.Organisation), session.Secret!, Options(http.Request, isShared ? null : session.Request.Expires));
+    public static void Begin(HttpContext http, KeyView session, bool isShared)
+    {
+        // A lifetime and not a date, because the browser's clock may be wrong.
+        var lifetime = isShared ? null : session.Request.Expires - http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
+        http.Response.Cookies.Append(NameOf(http.Request, session.Request.Organisation), session.Secret!, Options(http.Request, lifetime));
+    }
 
     public static void End(HttpContext http, OrganisationId? organisation) =>
         http.Response.Cookies.Delete(NameOf(http.Request, organisation), Options(http.Request, null));
@@ -46,8 +49,8 @@ internal static class SessionCookies
     private static string NameOf(HttpRequest request, OrganisationId? organisation) =>
         $"{(request.IsHttps ? OverTls : "")}{Stem}{(organisation is { } id ? $"-{id}" : "")}";
 
-    private static CookieOptions Options(HttpRequest request, DateTimeOffset? expires) => new()
+    private static CookieOptions Options(HttpRequest request, TimeSpan? lifetime) => new()
     {
-        HttpOnly = true, Secure = request.IsHttps, SameSite = SameSiteMode.Lax, Path = "/", Expires = expires,
+        HttpOnly = true, Secure = request.IsHttps, SameSite = SameSiteMode.Lax, Path = "/", MaxAge = lifetime,
     };
 }
