@@ -8,6 +8,7 @@ using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using Orleans.Configuration;
 using Orleans.Messaging;
+using Orleans.Reminders;
 using Orleans.Runtime.MembershipService;
 using Orleans.Storage;
 
@@ -35,6 +36,7 @@ internal static class OrleansHosting
     {
         builder.UseOrleans(silo =>
         {
+            UseSystemClock(silo.Services);
             if (cluster is null)
             {
                 BeAlone(silo);
@@ -58,6 +60,7 @@ internal static class OrleansHosting
 
     public static void UseClient(IHostApplicationBuilder builder, ImmutableArray<SiloName> silos) => builder.UseOrleansClient(client =>
     {
+        UseSystemClock(client.Services);
         client.Services.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
         client.Services.AddSingleton<IGatewayListProvider>(_ => new NamedSilos(silos, PollInterval));
         client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = PollInterval);
@@ -70,6 +73,23 @@ internal static class OrleansHosting
         });
         client.AddActivityPropagation();
     });
+
+    /// <summary>
+    /// Keeps Orleans' background work on the system's clock when the application has another one, as in tests. Orleans compares its times
+    /// with the system's in places, so that a silo with a shifted clock could declare itself dead.
+    /// </summary>
+    private static void UseSystemClock(IServiceCollection services)
+    {
+        string[] areas =
+        [
+            TimeProviderNames.Messaging, TimeProviderNames.SystemTimers, TimeProviderNames.Membership,
+            TimeProviderNames.ActivationManagement, TimeProviderNames.GrainDirectory, ReminderTimeProviderNames.Reminders,
+        ];
+        foreach (var area in areas)
+        {
+            services.AddKeyedSingleton(area, TimeProvider.System);
+        }
+    }
 
     /// <summary>
     /// Configures failure detection. A silo with closed connections is declared dead after about two seconds, and one that hangs after about nine, because
@@ -85,7 +105,7 @@ internal static class OrleansHosting
             (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
         silo.Services.AddSingleton<IMembershipTable>(services => new MembershipByDatabaseClock(
             ActivatorUtilities.CreateInstance<AdoNetClusteringTable>(services), services.GetRequiredService<IDatabase>(),
-            services.GetRequiredService<TimeProvider>()));
+            services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership)));
         silo.Configure<ClusterMembershipOptions>(options =>
         {
             options.ProbeTimeout = TimeSpan.FromSeconds(1);

@@ -18,7 +18,7 @@ public static class NetworkCopies
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup failed.</exception>
     public static Task Backup(SiloSettings settings, string folder, bool withSecrets, Action<string> say) => Try("The backup failed", () =>
-        new Backup(settings.Storage, Copy(settings), Secrets(settings), TimeProvider.System).Make(folder, withSecrets, say, CancellationToken.None));
+        new Backup(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current).Make(folder, withSecrets, say, CancellationToken.None));
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>
     /// <param name="settings">The installation.</param>
@@ -28,7 +28,7 @@ public static class NetworkCopies
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup failed, and no earlier one was deleted.</exception>
     public static Task BackupAgain(SiloSettings settings, string folder, int kept, bool withSecrets, Action<string> say) => Try("The backup failed", () =>
-        new RegularBackups(new(settings.Storage, Copy(settings), Secrets(settings), TimeProvider.System), TimeProvider.System)
+        new RegularBackups(new(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current), ProcessClock.Current)
             .Add(folder, kept, withSecrets, say, CancellationToken.None));
 
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>

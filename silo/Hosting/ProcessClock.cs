@@ -5,21 +5,29 @@ using System.Globalization;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
-/// The clock of a server. In a test build, <c>NETWORK_CLOCK_STARTS</c> sets it to an instant at the start, so that data of an earlier release can be read
-/// before its deadlines have passed. Release builds always use the system's.
+/// The clock of a server. Release builds always use the system's. In a test build, <c>NETWORK_CLOCK_STARTS</c> sets it to an instant at
+/// the start. <c>NETWORK_CLOCK_SHIFT</c> instead adds a time span to the system's clock, so that several processes agree.
 /// </summary>
 internal static class ProcessClock
 {
 #if FAILURE_POINTS
-    public static TimeProvider Current { get; } = Environment.GetEnvironmentVariable("NETWORK_CLOCK_STARTS") is { Length: > 0 } instant
-        ? StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture))
-        : TimeProvider.System;
+    public static TimeProvider Current { get; } = (Variable("NETWORK_CLOCK_STARTS"), Variable("NETWORK_CLOCK_SHIFT")) switch
+    {
+        ({ Length: > 0 } instant, _) => StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture)),
+        (_, { Length: > 0 } shift) => ShiftedBy(TimeSpan.Parse(shift, CultureInfo.InvariantCulture)),
+        _ => TimeProvider.System,
+    };
+
+    private static string? Variable(string name) => Environment.GetEnvironmentVariable(name);
 #else
     public static TimeProvider Current => TimeProvider.System;
 #endif
 
     /// <summary>A running clock that shows this instant now.</summary>
-    public static TimeProvider StartingAt(DateTimeOffset instant) => new Shifted(instant - TimeProvider.System.GetUtcNow());
+    public static TimeProvider StartingAt(DateTimeOffset instant) => ShiftedBy(instant - TimeProvider.System.GetUtcNow());
+
+    /// <summary>A running clock that is this much ahead of the system's.</summary>
+    public static TimeProvider ShiftedBy(TimeSpan shift) => new Shifted(shift);
 
     private sealed class Shifted(TimeSpan by) : TimeProvider
     {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
@@ -17,7 +18,7 @@ internal static class Appends
     {
         await using var services = await Store.Open(folder, database);
         var store = services.GetRequiredService<IEventStore>();
-        var time = TimeSpan.FromSeconds(double.Parse(seconds, CultureInfo.InvariantCulture));
+        var time = TimeSpan.FromSeconds(Scale.Of(double.Parse(seconds, CultureInfo.InvariantCulture), tiny: 0.2));
         var many = await Measure(time, Callers, caller => Many(store, caller));
         var alone = await Measure(time, 1, _ => Many(store, 0));
         var hot = await Hot(store, time);
@@ -70,7 +71,7 @@ internal static class Appends
     private static async Task<(double Brief, double Lengthy)> LongAgainstShort(IEventStore store, TimeSpan time)
     {
         var (brief, lengthy) = ($"bench/b:{Guid.NewGuid():N}", $"bench/b:{Guid.NewGuid():N}");
-        var (briefVersion, lengthyVersion) = (100L, 100_000L);
+        var (briefVersion, lengthyVersion) = (100L, Scale.Of(100_000L, tiny: 200));
         await Lengthen(store, brief, briefVersion);
         await Lengthen(store, lengthy, lengthyVersion);
 
@@ -101,5 +102,5 @@ internal static class Appends
     private static NewEvent Event() => new("bench.happened", """{"at":"2026-01-01T00:00:00Z","of":"upd-0123456789abcdef0123"}""", []);
 
     private static AppendRequest Request(string stream, long expected) =>
-        new(stream, expected, [Event()], [], [], null, new(Guid.NewGuid().ToString("N"), ""), Caller.System, TimeProvider.System.Now());
+        new(stream, expected, [Event()], [], [], null, new(Guid.NewGuid().ToString("N"), ""), Caller.System, ProcessClock.Current.Now());
 }

@@ -14,10 +14,10 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class FileCosts
 {
-    private const int Reports = 300;
-    private const int ReportSize = 5_000_000;
-    private const int LargeSize = 40_000_000;
-    private const int Rounds = 5;
+    private static readonly int Reports = Scale.Of(300, tiny: 2);
+    private static readonly int ReportSize = Scale.Of(5_000_000, tiny: 100_000);
+    private static readonly int LargeSize = Scale.Of(40_000_000, tiny: 1_000_000);
+    private static readonly int Rounds = Scale.Of(5, tiny: 1);
     private static readonly OrganisationId owner = new("kbt");
     private static readonly CancellationToken none = CancellationToken.None;
 
@@ -38,7 +38,7 @@ internal static class FileCosts
         }
 
         var (one, other) = (stored.Order().ElementAt(Rounds / 2), written.Order().ElementAt(Rounds / 2));
-        Row($"a file of 40 MB is received and stored, {kind}", string.Create(CultureInfo.InvariantCulture, $"{one:0.00} s"), $"written to a folder: {other:0.00} s", one / other);
+        Row($"a file of {LargeSize / 1_000_000} MB is received and stored, {kind}", string.Create(CultureInfo.InvariantCulture, $"{one:0.00} s"), $"written to a folder: {other:0.00} s", one / other);
 
         for (var number = 0; number < Reports; number++)
         {
@@ -52,7 +52,7 @@ internal static class FileCosts
             new() { DataFolder = folder, Database = database is "sqlite" ? null : database }, backup, withSecrets: false, Console.Error.WriteLine));
         var copied = await Took(() => Copy(plain, Path.Combine(folder, "copied")));
         var size = Directory.GetFiles(backup).Sum(it => new FileInfo(it).Length) / 1e9;
-        Row($"backup with 300 reports of 5 MB, {kind}", string.Create(CultureInfo.InvariantCulture, $"{all:0.0} s, {size:0.00} GB"),
+        Row($"backup with {Reports} reports of {ReportSize / 1_000_000} MB, {kind}", string.Create(CultureInfo.InvariantCulture, $"{all:0.0} s, {size:0.00} GB"),
             $"copying and hashing the reports: {copied:0.0} s", all / copied);
         return 0;
     }

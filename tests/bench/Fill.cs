@@ -20,9 +20,11 @@ internal static class Fill
         await using var services = await Store.Open(folder, database);
         var (store, count) = (services.GetRequiredService<IEventStore>(), int.Parse(updates, CultureInfo.InvariantCulture));
         var (updateConcept, feedConcept) = (new UpdateDefinition(), new FeedDefinition());
-        Feed feed = Feed.Empty;
-        var version = (await store.Read("feed/f:topics/hope", 0, 1, CancellationToken.None)).IsEmpty ? 0L
-            : throw new InvalidOperationException("the feed is there already");
+
+        // The demo network has entries in this feed.
+        var earlier = await store.Read("feed/f:topics/hope", 0, int.MaxValue, CancellationToken.None);
+        var feed = earlier.Aggregate(Feed.Empty, (before, it) => before.With(EventJson<FeedEvent>.Read(it.Type, it.Payload)));
+        var version = (long)earlier.Length;
         for (var at = 0; at < count; at += AtOnce)
         {
             var ids = Enumerable.Range(at, Math.Min(AtOnce, count - at)).Select(

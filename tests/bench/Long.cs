@@ -15,10 +15,10 @@ internal static class Long
 {
     private const int Chunk = 50_000;
     private const int Spare = 1_000;
-    private const int BeforeSnapshots = 149;
+    private static readonly int BeforeSnapshots = Scale.Of(149, tiny: 2);
     /// <summary>An even number, so that each of a pair is activated first equally often.</summary>
-    private const int Starts = 12;
-    private const int Rounds = 25;
+    private static readonly int Starts = Scale.Of(12, tiny: 1);
+    private static readonly int Rounds = Scale.Of(25, tiny: 1);
     private const int Page = 20;
     private static readonly FeedId warm = FeedId.OfTopic("identity");
     private static readonly FeedId small = FeedId.OfTopic("meaning");

@@ -9,7 +9,7 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
     private const double TicksInASecond = 100;
 
     // PostgreSQL's sessions report their statistics at most this long after they became idle.
-    private static readonly TimeSpan untilTold = TimeSpan.FromSeconds(11);
+    private static readonly TimeSpan untilTold = TimeSpan.FromSeconds(Scale.Of(11, tiny: 0));
     private readonly NpgsqlDataSource _source = NpgsqlDataSource.Create(connection);
 
     public async Task<Used> Read()

@@ -3,6 +3,8 @@ using System.Diagnostics;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
@@ -10,11 +12,15 @@ namespace NetworkBackend.Bench;
 internal static class Offerings
 {
     private const int Here = 20;
-    private const int Everywhere = 2000;
-    private const int Calls = 400;
+    private static readonly int Everywhere = Scale.Of(2000, tiny: 40);
+    private static readonly int Calls = Scale.Of(400, tiny: 3);
 
     private static readonly CancellationToken none = CancellationToken.None;
-    private static readonly DateOnly monday = new(2027, 1, 11);
+    private static readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
+
+    /// <summary>That of next week. No week has holidays on both Monday and Thursday.</summary>
+    private static readonly DateOnly monday = today.AddDays(8 - (int)today.DayOfWeek);
+
     private static readonly string[] farAway = ["Bergen", "Stavanger", "Kristiansand", "Trondheim", "Bodø", "Tromsø", "Alta", "Molde"];
 
     public static async Task<int> Run(string folder, string database)

@@ -6,6 +6,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
@@ -15,12 +16,12 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Registrations
 {
-    private const int Many = 50_000;
+    private static readonly int Many = Scale.Of(50_000, tiny: 60);
     private const int Few = 50;
-    private const int Rounds = 400;
+    private static readonly int Rounds = Scale.Of(400, tiny: 10);
     private const int AtOnce = 64;
-    private const int Rush = 5_000;
-    private static readonly TimeSpan rushed = TimeSpan.FromSeconds(2);
+    private static readonly int Rush = Scale.Of(5_000, tiny: 260);
+    private static readonly TimeSpan rushed = TimeSpan.FromSeconds(Scale.Of(2, tiny: 0.1));
     private static readonly OrganisationId owner = new("kbt");
     private static readonly Caller editor = new(null, owner, Role.Editor, [], null);
     private static readonly CancellationToken none = CancellationToken.None;
@@ -145,7 +146,7 @@ internal static class Registrations
         {
             AppendRequest request = new(
                 stream, version++, [new("bench.happened", "{}", [])], [], [], null, new(Guid.NewGuid().ToString("N"), ""), Caller.System,
-                TimeProvider.System.Now());
+                ProcessClock.Current.Now());
             Store.Must(await store.Append(request, none));
         }
 
@@ -154,7 +155,7 @@ internal static class Registrations
 
     private static async Task<IActivityGrain> Open(RunningSilo silo, string id, int? capacity)
     {
-        var (there, starts) = (silo.Grains.Activity(new(id)), TimeProvider.System.GetUtcNow().AddDays(300));
+        var (there, starts) = (silo.Grains.Activity(new(id)), ProcessClock.Current.GetUtcNow().AddDays(300));
         ActivityProfile profile = new(
             Activities.ActivityKind.Conference, "Konferanse", "nb", null, null, null, "Gardermoen", null, FundingStatus.NotNeeded, [], []);
         Done(await there.Propose(

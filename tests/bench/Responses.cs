@@ -5,6 +5,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Silo.Hosting;
 
 namespace NetworkBackend.Bench;
 
@@ -14,11 +15,11 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Responses
 {
-    private const int Sections = 200;
-    private const int Bytes = 199_000;
-    private const int Comments = 10_000;
-    private const int Rounds = 30;
-    private const int Starts = 6;
+    private static readonly int Sections = Scale.Of(200, tiny: 3);
+    private static readonly int Bytes = Scale.Of(199_000, tiny: 2_000);
+    private static readonly int Comments = Scale.Of(10_000, tiny: 20);
+    private static readonly int Rounds = Scale.Of(30, tiny: 1);
+    private static readonly int Starts = Scale.Of(6, tiny: 2);
     private static readonly OrganisationId lead = new("kbt");
     private static readonly Caller by = new(null, lead, Role.Leader, [], null);
     private static readonly Book large = new(new("con-largelarge"), Sections, Comments);
@@ -91,7 +92,7 @@ internal static class Responses
             new(Caller.System, "bench-centre", ""), new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null), none));
         var grain = grains.Consultation(book.Id);
         Done(await grain.Discover(
-            Does(), new(lead, new("NOU", "Departementet", null, [], []), new(TimeProvider.System.GetUtcNow().AddDays(300), null), PlanRule.Usual), none));
+            Does(), new(lead, new("NOU", "Departementet", null, [], []), new(ProcessClock.Current.GetUtcNow().AddDays(300), null), PlanRule.Usual), none));
         Done(await grain.Open(Does(), none));
         Done(await grain.BeginResponse(Does(), new(lead, [], "nb", new(1, [], IfMissed.DoNotSubmit), false, []), none));
         var watch = Stopwatch.StartNew();

@@ -17,7 +17,7 @@ namespace NetworkBackend.Bench;
 internal static class Searches
 {
     private const int Chunk = 1_000;
-    private const int Rounds = 5;
+    private static readonly int Rounds = Scale.Of(5, tiny: 1);
     private const int Page = 20;
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateTimeOffset start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);

@@ -6,6 +6,8 @@ using System.Text;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 
@@ -19,7 +21,7 @@ namespace NetworkBackend.Bench;
 internal static class Sources
 {
     private const int Items = 3;
-    private const int Centres = 1000;
+    private static readonly int Centres = Scale.Of(1000, tiny: 5);
     private static readonly CancellationToken none = CancellationToken.None;
 
     public static async Task<int> Run(string folder, string database, string sources)
@@ -38,28 +40,20 @@ internal static class Sources
         await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 16 },
             async (i, _) => Must((await silo.Grains.Source(Source(i)).Register(
             new(Caller.System, $"bench:source:{i}", ""), new(Centre(i % Centres), elsewhere.Address(i), $"Kilde {i}", "nb", false), none)).Succeeded));
-        var storage = silo.Get<IDatabase>();
+        if (Scale.IsTiny)
+        {
+            await MakeDue(silo, count); // first polls are spread over a minute
+        }
+
         var watch = Stopwatch.StartNew();
         await Until(() => Elsewhere.Asked >= count);
         var first = count / watch.Elapsed.TotalSeconds;
         Row($"{count} sources polled the first time, {Items} items each, {kind}", first, count / 3600.0, "due each second if each is polled hourly");
-        await Task.Delay(TimeSpan.FromSeconds(25)); // until the requests to silent servers have timed out
+        await UntilRecorded(silo);
         watch.Restart();
         var asked = Elsewhere.Answered;
-        var due = TimeProvider.System.GetUtcNow().AddMinutes(-1);
-        var records = silo.Get<PollRecords>();
-        foreach (var some in Enumerable.Range(0, count).Chunk(500))
-        {
-            var known = await Task.WhenAll(some.Select(async i => (Source(i), await records.Read(Source(i), none))));
-            await storage.Write(async session =>
-            {
-                await session.Execute([.. known.Select(it => PollRecords.Put(it.Item1, it.Item2 with { Next = due }))]);
-                await session.Commit();
-                return true;
-            });
-        }
-
-        await Until(() => Elsewhere.Answered - asked >= count * 96 / 100);
+        await MakeDue(silo, count);
+        await Until(() => Elsewhere.Answered - asked >= count * 0.96);
         var again = (Elsewhere.Answered - asked) / watch.Elapsed.TotalSeconds;
         var most = Memory();
         var needed = count / 300.0;
@@ -68,6 +62,33 @@ internal static class Sources
             CultureInfo.InvariantCulture,
             $"| memory of the process, {count} sources, {kind} | {most / 1e6:0} MB | before them: {before / 1e6:0} MB | {(most - before) / 1e3 / count:0.0} kB for each |"));
         return 0;
+    }
+
+    /// <summary>Waits until the first polls are recorded, also those of silent servers. A later record would undo <see cref="MakeDue"/>.</summary>
+    private static async Task UntilRecorded(RunningSilo silo)
+    {
+        var asked = ProcessClock.Current.GetUtcNow();
+        var readModel = silo.Get<IReadModel>();
+        while (!(await readModel.Query($"SELECT source FROM source_poll WHERE next <= {asked} LIMIT 1", _ => true, none)).IsEmpty)
+        {
+            await Task.Delay(200);
+        }
+    }
+
+    private static async Task MakeDue(RunningSilo silo, int count)
+    {
+        var due = ProcessClock.Current.GetUtcNow().AddMinutes(-1);
+        var records = silo.Get<PollRecords>();
+        foreach (var some in Enumerable.Range(0, count).Chunk(500))
+        {
+            var known = await Task.WhenAll(some.Select(async i => (Source(i), await records.Read(Source(i), none))));
+            await silo.Get<IDatabase>().Write(async session =>
+            {
+                await session.Execute([.. known.Select(it => PollRecords.Put(it.Item1, it.Item2 with { Next = due }))]);
+                await session.Commit();
+                return true;
+            });
+        }
     }
 
     private static void Row(string what, double rate, double needed, string beside) =>

@@ -14,8 +14,8 @@ namespace NetworkBackend.Bench;
 /// </summary>
 internal static class Streams
 {
-    private const int Times = 21;
-    private static readonly TimeSpan untilQuiet = TimeSpan.FromSeconds(5);
+    private static readonly int Times = Scale.Of(21, tiny: 1);
+    private static readonly TimeSpan untilQuiet = TimeSpan.FromSeconds(Scale.Of(5, tiny: 0));
 
     public static async Task<int> Run(string address, string keyFile, string server, string bareAddress, string bareServer, string readers)
     {

@@ -3,8 +3,8 @@ using Xunit.Sdk;
 namespace NetworkBackend.Tests;
 
 /// <summary>
-/// An instant some seconds ahead on the real clock. On a busy machine it can come before a test has prepared for it. The test then begins again with twice
-/// the time.
+/// An instant some seconds ahead, for a server process, whose clock a test cannot move. On a busy machine it can come before the test has
+/// prepared for it. The test then begins again with twice the time. With a silo in its own process, a test sets the clock instead.
 /// </summary>
 internal sealed class Soon
 {
@@ -18,9 +18,9 @@ internal sealed class Soon
     private Soon(TimeSpan ahead) => _ahead = ahead;
 
     /// <summary>The instant, counted from its first use, and rounded up to a whole second.</summary>
-    public DateTimeOffset At => _at ??= DateTimeOffset.FromUnixTimeSeconds((TimeProvider.System.GetUtcNow() + _ahead).ToUnixTimeSeconds() + 1);
+    public DateTimeOffset At => _at ??= DateTimeOffset.FromUnixTimeSeconds((TestClock.Now + _ahead).ToUnixTimeSeconds() + 1);
 
-    private bool HasCome => _at <= TimeProvider.System.GetUtcNow();
+    private bool HasCome => _at <= TestClock.Now;
 
     /// <summary>
     /// Runs a test that calls <see cref="Prepared"/>. It is repeated if an assertion fails before that call, and the instant has come when the test ends. So
@@ -53,5 +53,5 @@ internal sealed class Soon
     }
 
     /// <summary>Ends when the instant has come.</summary>
-    public Task Comes() => Waiting.Until(() => At <= TimeProvider.System.GetUtcNow());
+    public Task Comes() => Waiting.Until(() => At <= TestClock.Now);
 }

@@ -13,7 +13,7 @@ internal sealed class OptionReader
     private const string Prefix = "NETWORK_";
 
     // Read by FailurePoint and ProcessClock, in builds that have them.
-    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS"];
+    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS", "NETWORK_CLOCK_SHIFT"];
 
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
 

@@ -218,7 +218,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private async Task<(string Participant, string Left, string? Key)> Activity()
     {
         var seat = await gateway.PersonFor(names["elsewhere"], "reader");
-        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
+        var starts = TestClock.Now.AddDays(1);
         names["activity"] = await Made("/v1/activities", new
         {
             owner = names["home"], kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),

@@ -58,7 +58,7 @@ public class AnsweringOutsiders(RunningGateway gateway)
 
     private async Task<(string There, string Owner)> Open()
     {
-        var (owner, starts) = (await gateway.Centre(), TimeProvider.System.GetUtcNow().AddDays(30));
+        var (owner, starts) = (await gateway.Centre(), TestClock.Now.AddDays(30));
         var activity = await gateway.Operator.Post(
             "/v1/activities", new { owner, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
                 pools = new { physical = new { capacity = 9 } } });

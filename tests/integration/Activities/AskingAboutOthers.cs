@@ -4,9 +4,9 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -21,9 +21,9 @@ public class AskingAboutOthers
     [Theory, OnDatabases]
     public async Task reads_as_much_where_there_is_a_registration_as_where_there_is_none(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, reads.StandBefore);
+        await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
         var there = await Begin(silo);
         var hers = (await there.Register(new(Person(1), "register", ""), Come(), none)).Value!.Id;
         RegistrationId nobodys = new($"reg-{new string('a', 32)}");
@@ -36,9 +36,9 @@ public class AskingAboutOthers
     [Theory, OnDatabases]
     public async Task reads_as_much_for_who_is_registered_as_for_who_is_not(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, reads.StandBefore);
+        await using var silo = await SiloHost.Start(database, with: reads.StandBefore);
         var there = await Begin(silo);
         foreach (var person in new[] { 1, 3 })
         {
@@ -57,7 +57,7 @@ public class AskingAboutOthers
 
     private static async Task<IActivityGrain> Begin(SiloHost silo)
     {
-        var (there, starts) = (silo.Grains.Activity(id), TimeProvider.System.GetUtcNow().AddDays(100));
+        var (there, starts) = (silo.Grains.Activity(id), TestClock.Now.AddDays(100));
         NewActivity activity = Conference with { Time = new(new(starts, null), new(starts.AddHours(7), null), null), Organisers = [] };
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);

@@ -4,9 +4,9 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using static NetworkBackend.Tests.Activities.Example;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Activities;
 
@@ -23,14 +23,14 @@ public class ComingAtOnce
     [Theory, OnDatabases]
     public async Task seats_nobody_too_many_and_leaves_no_seat_free_while_somebody_waits(DatabaseKind kind)
     {
-        var commands = Trials.AreLong ? 50_000 : 1_600;
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
-        await Begin(silo.Grains, Trials.AreLong ? 550 : 100);
+        var commands = Trials.Size(1_600, 5_000, 50_000);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
+        await Begin(silo.Grains, Trials.Size(100, 200, 550));
         var answers = new ConcurrentBag<Answered>();
-        var began = TimeProvider.System.GetTimestamp();
+        var began = TestClock.Provider.GetTimestamp();
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Act(silo.Grains, caller, commands / Callers, answers)));
-        var took = TimeProvider.System.GetElapsedTime(began);
+        var took = TestClock.Provider.GetElapsedTime(began);
 
         var history = await History(silo.Get<IEventStore>());
         Assert.Empty(Wrong(history));
@@ -46,8 +46,8 @@ public class ComingAtOnce
     [Theory, OnDatabases]
     public async Task registers_a_person_once_whoever_asks_how_often(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Begin(silo.Grains, 100);
         for (var person = 1; person <= 20; person++)
         {
@@ -63,7 +63,7 @@ public class ComingAtOnce
     private static async Task Begin(IGrainFactory grains, int seats)
     {
         var there = grains.Activity(id);
-        var starts = TimeProvider.System.GetUtcNow().AddDays(100);
+        var starts = TestClock.Now.AddDays(100);
         NewActivity activity = new(
             Sagatun, Profile, ActivityFormat.Hybrid, new(new(starts, null), new(starts.AddHours(7), null), null), [], [],
             new(new(seats, []), new(seats / 2, []), null), SeatRules.Usual with { LargestParty = 4 });
@@ -80,7 +80,7 @@ public class ComingAtOnce
         List<(Caller By, RegistrationId Id)> mine = [];
         for (var i = 0; i < commands; i++)
         {
-            var began = TimeProvider.System.GetTimestamp();
+            var began = TestClock.Provider.GetTimestamp();
             Command As(Caller by) => new(by, $"{caller}-{i}", "");
             var (by, registration) = mine.Count == 0 ? default : mine[random.Next(mine.Count)];
             var outcome = (random.Next(8), mine.Count) switch
@@ -93,7 +93,7 @@ public class ComingAtOnce
             };
             if (outcome.Succeeded)
             {
-                answers.Add(new(began, TimeProvider.System.GetTimestamp(), outcome.Value));
+                answers.Add(new(began, TestClock.Provider.GetTimestamp(), outcome.Value));
                 mine.RemoveAll(it => it.Id == outcome.Value.Id);
                 if (outcome.Value.State != RegistrationState.Cancelled)
                 {

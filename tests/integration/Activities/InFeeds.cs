@@ -21,7 +21,7 @@ public class InFeeds
     private static readonly ActivityId id = new("act-bbbbbbbb");
     private static readonly NetworkId network = new("hverdag");
     private static readonly UpdateId told = ActivityAnnouncement.IdFor(id);
-    private static readonly DateTimeOffset starts = TimeProvider.System.GetUtcNow().AddDays(100);
+    private static readonly DateTimeOffset starts = TestClock.Now.AddDays(100);
     private static readonly NewActivity conference =
         Conference with { Organisers = [Kbt, Varres, Bikuben], Time = new(new(starts, null), new(starts.AddHours(7), null), null) };
 
@@ -105,10 +105,10 @@ public class InFeeds
         await using (var storage = await OpenStorage.Open(database))
         {
             Journal<Activity, ActivityEvent> journal = new(
-                $"activity/a:{id}", storage.Events, new ActivityDefinition(), new KeptSnapshot(), new(TimeProvider.System, NullLoggerFactory.Instance, new()));
+                $"activity/a:{id}", storage.Events, new ActivityDefinition(), new KeptSnapshot(), new(TestClock.Provider, NullLoggerFactory.Instance, new()));
             await journal.Load(none);
             Assert.True(
-                (await journal.Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TimeProvider.System.GetUtcNow()), AppendExtras.None,
+                (await journal.Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), AppendExtras.None,
                     none)).Succeeded);
         }
 

@@ -12,7 +12,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     private async Task<string> Open()
     {
         var centre = await gateway.Centre();
-        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
+        var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
                 pools = new { physical = new { } } });

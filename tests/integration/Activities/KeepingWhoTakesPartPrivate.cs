@@ -22,7 +22,7 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task leaves_the_person_and_their_key_in_one_table_alone(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var there = silo.Grains.Activity(id);
         var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
@@ -36,7 +36,7 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task answers_others_as_if_there_were_no_such_registration(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var there = silo.Grains.Activity(id);
         var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
@@ -57,9 +57,9 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task ends_by_itself_after_the_days_that_were_said_and_leaves_the_counts(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var there = silo.Grains.Activity(id);
         Assert.True((await there.Register(new(kari, "register", "r"), Come(), none)).Succeeded);
@@ -78,9 +78,9 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task ends_a_week_after_signing_off_also_if_the_server_was_stopped(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set))
+        await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             await Begin(silo);
             var there = silo.Grains.Activity(id);
@@ -95,7 +95,7 @@ public class KeepingWhoTakesPartPrivate
         }
 
         clock.Now = Noon.AddDays(7).AddMinutes(1);
-        await using var later = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var later = await SiloHost.Start(database, with: clock.Set);
         await later.Grains.Activity(id).Act(none);
         Assert.Empty(await EveryTable.With(later.Get<IDatabase>(), "Sykmeldt"));
         Assert.Null(Assert.Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details);
@@ -104,9 +104,9 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task shows_a_centre_that_joined_later_the_names_on_the_day_and_never_the_notes(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var there = silo.Grains.Activity(id);
         NewRegistration Somebody(string name) => Come() with { Details = new(name, $"{name}@example.org", null, "Allergi", null) };
@@ -132,7 +132,7 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task gives_the_seat_of_an_erased_person_to_whoever_waits(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var (there, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
         Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
@@ -151,7 +151,7 @@ public class KeepingWhoTakesPartPrivate
     [Theory, OnDatabases]
     public async Task ends_when_the_person_is_erased_who_can_export_it_before(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
         Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
@@ -165,7 +165,7 @@ public class KeepingWhoTakesPartPrivate
 
     private static async Task<SiloHost> Begin(FreshDatabase database)
     {
-        var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        var silo = await SiloHost.Start(database);
         await Begin(silo);
         return silo;
     }

@@ -7,7 +7,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
 {
     private async Task<string> Confirmed(string centre, int inDays, bool announce = true, Client? by = null)
     {
-        var starts = TimeProvider.System.GetUtcNow().AddDays(inDays);
+        var starts = TestClock.Now.AddDays(inDays);
         var activity = await gateway.Operator.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "digital", starts, ends = starts.AddHours(1),
                 pools = new { digital = new { } } });

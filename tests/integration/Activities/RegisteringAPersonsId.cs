@@ -18,7 +18,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
+        var starts = TestClock.Now.AddDays(1);
         var activity = await leader.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
                 pools = new { physical = new { } } });

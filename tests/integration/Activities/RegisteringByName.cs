@@ -20,7 +20,7 @@ public class RegisteringByName(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var tomorrow = TimeProvider.System.GetUtcNow().AddDays(1);
+        var tomorrow = TestClock.Now.AddDays(1);
         var activity = await editor.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),
                 pools = new { physical = new { capacity = seats } }, partners });

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class ShowingAPicture(RunningGateway gateway)
 {
-    private static readonly DateTimeOffset soon = TimeProvider.System.GetUtcNow().AddDays(10);
+    private static readonly DateTimeOffset soon = TestClock.Now.AddDays(10);
 
     [Fact]
     public async Task leads_the_activity_on_the_site_and_stands_in_calendars()

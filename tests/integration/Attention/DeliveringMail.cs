@@ -25,7 +25,7 @@ public class DeliveringMail
     [Theory, OnDatabases]
     public async Task holds_up_no_other_and_is_given_up_after_five_days(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
         post.Refused[Eva] = MailFault.Message;
         var eva = await SignUp(silo, Eva);
@@ -62,7 +62,7 @@ public class DeliveringMail
     [Theory, OnDatabases]
     public async Task sends_everybody_one_message_after_the_mail_server_and_this_one_were_down(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         string[] all = [.. Enumerable.Range(0, 9).Select(i => $"guest{i}@example.org")];
         await using (var silo = await Begin(database))
         {
@@ -103,7 +103,7 @@ public class DeliveringMail
     [Theory, OnDatabases]
     public async Task says_the_latest_once_and_nothing_that_no_longer_holds(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
         post.Refused[Ola] = MailFault.Message;
         var ola = await SignUp(silo, Ola);
@@ -130,7 +130,7 @@ public class DeliveringMail
     [Theory, OnDatabases]
     public async Task has_people_called_who_did_not_hear_of_a_cancellation_and_tells_them_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
         post.Refused[Ola] = MailFault.Server;
         await SignUp(silo, Ola);
@@ -166,7 +166,7 @@ public class DeliveringMail
 
     private async Task<SiloHost> Begin(FreshDatabase database)
     {
-        var silo = await SiloHost.Start(database, SiloHost.DemoFile, Set);
+        var silo = await SiloHost.Start(database, with: Set);
         var there = silo.Grains.Activity(id);
         NewActivity activity = Conference with
         {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Silo.Storage.Chain;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 
@@ -14,8 +14,8 @@ public class VerifyingAnotherPlace
     [Fact]
     public async Task than_in_the_stream_that_was_asked_for_begins_that_stream_anew()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         foreach (var id in new[] { "upd-mine00000001", "upd-others000001" })
         {
             var draft = new UpdateDraft(new OrganisationId("kbt"), new([new("nb", id, "")], [], [], []), []);

@@ -50,7 +50,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
 
         Assert.Equal("centre.expects_people", refused.IsStatus(409).Text("code"));
         (await editor.Post($"/v1/offerings/{offering}/end", null, ("If-Match", "*"))).IsStatus(200);
-        var tomorrow = TimeProvider.System.GetUtcNow().AddDays(1);
+        var tomorrow = TestClock.Now.AddDays(1);
         var activity = (await editor.Post("/v1/activities", new
         {
             owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),

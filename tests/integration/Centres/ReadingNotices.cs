@@ -68,7 +68,7 @@ public class ReadingNotices
                     none)).Succeeded);
         }
 
-        var (now, there, answer) = (TimeProvider.System.GetUtcNow(), grains.Activity(activity), grains.Consultation(hearing));
+        var (now, there, answer) = (TestClock.Now, grains.Activity(activity), grains.Consultation(hearing));
         ActivityTime time = new(new(now.AddDays(100), null), new(now.AddDays(100).AddHours(7), null), null);
         Assert.True(
             (await answer.Discover(Does(sagatun), new(sagatun, new("NOU 2026: 1", "Departementet", null, [], []), new(now.AddDays(200), null), PlanRule.Usual),

@@ -19,7 +19,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     /// <summary>Something with one seat.</summary>
     public async Task Open()
     {
-        var starts = TimeProvider.System.GetUtcNow().AddDays(100);
+        var starts = TestClock.Now.AddDays(100);
         var there = await Confirmed(Small, new(new(starts, null), new(starts.AddHours(3), null), null));
         Assert.True((await there.Open(ByCentre, null, none)).Succeeded);
     }
@@ -40,7 +40,7 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
         var there = await Confirmed(id, new(null, null, "2025"));
         var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
         Assert.True(
-            (await evaluation.Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TimeProvider.System.GetUtcNow().AddDays(1), null), 3),
+            (await evaluation.Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3),
                 none)).Succeeded);
         Assert.True((await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none)).Succeeded);
         Assert.True((await there.Hold(ByCentre, null, none)).Succeeded);

@@ -55,7 +55,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         for (var version = 0; version < ChangesEach; version++)
         {
             Statement change = PublicChanges.Of(
-                "update.revised", "update", random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}", version, TimeProvider.System.Now());
+                "update.revised", "update", random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}", version, TestClock.Provider.Now());
             Statement[] rows = writer == 0 && version % 6 == 3 ? [change, new(slow[kind], [])] : [change];
             var request = Request($"update/u:{writer}", version) with { Events = [new("a", "{}", [.. rows])] };
             Assert.IsType<AppendResult.Appended>(await process.Append(request));

@@ -13,7 +13,7 @@ public class TakingALongExport
 {
     private const int AtOnce = 100_000;
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private static readonly int many = Trials.AreLong ? 1_000_000 : 5_500;
+    private static readonly int many = Trials.Size(5_500, 100_000, 1_000_000);
 
     [Theory, OnDatabases]
     public async Task comes_in_parts_of_a_size_that_does_not_grow(DatabaseKind kind)

@@ -18,11 +18,11 @@ public class JudgingByOneClock
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         KeptMembers kept = new();
-        SteppingClock ahead = new(TimeProvider.System.GetUtcNow() + hour);
+        SteppingClock ahead = new(TestClock.Real.GetUtcNow() + hour);
         MembershipByDatabaseClock members = new(kept, storage.Database, ahead);
 
         // Another silo, whose clock is right, has just written that it is alive.
-        var now = TimeProvider.System.GetUtcNow().UtcDateTime;
+        var now = TestClock.Real.GetUtcNow().UtcDateTime;
         kept.Entries.Add(new() { SiloAddress = silo, IAmAliveTime = now, StartTime = now, SuspectTimes = [Tuple.Create(silo, now)] });
         var seen = Assert.Single((await members.ReadAllAsync(CancellationToken.None)).Members).Item1;
 
@@ -49,7 +49,7 @@ public class JudgingByOneClock
             """);
         SiloSettings settings = new() { DataFolder = database.Folder, Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
-        await new ClusterJoinDelay(settings, silo, storage.Database, TimeProvider.System).Wait(CancellationToken.None);
+        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).Wait(CancellationToken.None);
 
         Assert.Equal(new long[] { 5, later }, await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation"));
     }
@@ -63,10 +63,10 @@ public class JudgingByOneClock
             INSERT INTO membership (deployment, address, port, generation, silo_name, host_name, status, proxy_port, start_time, alive_time)
             SELECT 'network', '127.0.0.1', 11111, status * 10 + days, 'a', 'a', status, 0, now(), now() - days * INTERVAL '1 day' FROM generate_series(1, 6) status, generate_series(0, 2, 2) days
             """);
-        MembershipByDatabaseClock members = new(new KeptMembers(), storage.Database, TimeProvider.System);
+        MembershipByDatabaseClock members = new(new KeptMembers(), storage.Database, TestClock.Real);
         await members.ReadAllAsync(CancellationToken.None);
 
-        await members.CleanupDefunctSiloEntriesAsync(TimeProvider.System.GetUtcNow() - TimeSpan.FromDays(1), CancellationToken.None);
+        await members.CleanupDefunctSiloEntriesAsync(TestClock.Real.GetUtcNow() - TimeSpan.FromDays(1), CancellationToken.None);
 
         Assert.Equal(new long[] { 10, 20, 30, 32, 40, 50, 60 },
             await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation"));

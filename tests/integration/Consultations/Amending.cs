@@ -136,7 +136,7 @@ public class Amending
         var there = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         Assert.True(
-            (await there.Discover(Does(centres[0]), new(centres[0], profile, new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual),
+            (await there.Discover(Does(centres[0]), new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none)).Succeeded);
         Assert.True((await there.Open(Does(centres[0]), none)).Succeeded);
         NewResponse response = new(centres[0], [.. centres], "nb", new(2, [], IfMissed.DoNotSubmit), false, [new("En", Text, null)]);

@@ -67,7 +67,7 @@ public class AskingForWhatIsNotThere
     private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId which, bool hides) => Begin(
         silo.Grains, which, InTime(), new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, hides, [new("En", "Vi støtter forslaget.", null)]));
 
-    private static DateTimeOffset InTime() => TimeProvider.System.GetUtcNow().AddDays(200);
+    private static DateTimeOffset InTime() => TestClock.Now.AddDays(200);
 
     private static string? Code<T>(Outcome<T> outcome) => outcome.Refusal?.Code;
 }

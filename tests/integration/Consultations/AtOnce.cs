@@ -96,7 +96,7 @@ public class AtOnce
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         Assert.True(
-            (await grain.Discover(Does(centres[0]), new(centres[0], profile, new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual),
+            (await grain.Discover(Does(centres[0]), new(centres[0], profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none)).Succeeded);
         Assert.True((await grain.Open(Does(centres[0]), none)).Succeeded);
         NewResponse response = new(centres[0], [.. centres], "nb", new(2, [], IfMissed.DoNotSubmit), false, [new("En", "Begynnelsen.", null)]);

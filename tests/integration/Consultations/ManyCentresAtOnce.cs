@@ -21,7 +21,7 @@ public class ManyCentresAtOnce
 {
     private const int Writers = 6;
     private const int Steps = 40;
-    private static readonly int trials = Trials.AreLong ? 40 : 2;
+    private static readonly int trials = Trials.Size(2, 6, 40);
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ConsultationId id = new("con-cccccccccccc");
     private static readonly OrganisationId[] centres = [new("kbt"), new("varres"), new("bikuben")];
@@ -74,7 +74,7 @@ public class ManyCentresAtOnce
                 (_, 9) =>
                     ("move", (await there.Change(
                     Does(Leader(centres[0])), null,
-                    new(null, null, null, new(TimeProvider.System.GetUtcNow().AddDays(random.Next(100, 300)), null), null, null, null), none)).Refusal),
+                    new(null, null, null, new(TestClock.Now.AddDays(random.Next(100, 300)), null), null, null, null), none)).Refusal),
                 (_, 10) => ("freeze", (await there.Freeze(Does(Leader(centres[0])), none)).Refusal),
                 (_, 3 or 4) =>
                     ("propose", (await there.Propose(Does(by), section.Number, new(section.Version, 0, random.Next(8), $"Nytt {writer}-{i}"), none)).Refusal),
@@ -152,7 +152,7 @@ public class ManyCentresAtOnce
         var kbt = Leader(centres[0]);
         Assert.True(
             (await there.Discover(Does(kbt),
-                new(centres[0], new("NOU", "Departementet", null, [], []), new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual),
+                new(centres[0], new("NOU", "Departementet", null, [], []), new(TestClock.Now.AddDays(200), null), PlanRule.Usual),
                 none)).Succeeded);
         Assert.True((await there.Open(Does(kbt), none)).Succeeded);
         NewResponse response = new(

@@ -122,7 +122,7 @@ public class RedactingAResponse
 
         var there = silo.Grains.Consultation(new("con-aaaaaaaaaaaa"));
         NewConsultation hearing = new(
-            kbt, new("NOU 2026: 1", "Departementet", null, [], []), new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual);
+            kbt, new("NOU 2026: 1", "Departementet", null, [], []), new(TestClock.Now.AddDays(200), null), PlanRule.Usual);
         Done(await there.Discover(Does(kbt), hearing, none));
         Done(await there.Open(Does(kbt), none));
         Done(await there.BeginResponse(

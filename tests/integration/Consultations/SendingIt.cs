@@ -6,9 +6,9 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Consultations;
 
@@ -96,13 +96,15 @@ public class SendingIt
 
     /// <summary>The lead has not signed, so that it is named nowhere, though it led the work.</summary>
     [Fact]
-    public Task names_those_who_signed_alone_where_it_is_submitted_for_them() => Soon.Run(5, async soon =>
+    public async Task names_those_who_signed_alone_where_it_is_submitted_for_them()
     {
+        SetClock clock = new(TestClock.OrdinaryDay);
+        var due = clock.Now.AddSeconds(1);
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Centres(silo.Grains);
         var grain = silo.Grains.Consultation(id);
-        Moment deadline = new(soon.At, null);
+        Moment deadline = new(due, null);
         Assert.True((await grain.Discover(Does(kbt), new(kbt, new("NOU 2026: 1", "Departementet", null, [], []), deadline, new(0, 0, 0, [])), none)).Succeeded);
         Assert.True((await grain.Open(Does(kbt), none)).Succeeded);
         NewResponse response = new(kbt, [kbt, varres, bikuben], "nb", new(3, [], IfMissed.SubmitForSigners), false, [new("En", "Vi støtter forslaget.", null)]);
@@ -113,11 +115,8 @@ public class SendingIt
         var read = signing.Value.Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
         Assert.True((await grain.Judge(Does(varres), varres, new(Verdict.Sign, [], null, [.. read]), none)).Succeeded);
         Assert.True((await grain.Judge(Does(bikuben), bikuben, new(Verdict.Dissent, [], "Vi er helt uenige i dette.", []), none)).Succeeded);
-        soon.Prepared();
-        while (!(await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly)
-        {
-            await Task.Delay(50); // the sign-off stops by the clock
-        }
+        clock.Now = due.AddSeconds(1);
+        await Waiting.Until(async () => (await grain.Response(Editor(kbt), none)).Value!.ForSignersOnly);
 
         var submitted = (await grain.Submit(new(Caller.System, "submit", ""), sent with { Format = ResponseFormat.Docx }, none)).Value!;
         Assert.Equal([varres], submitted.Signatories.Select(it => it.Centre));
@@ -134,7 +133,7 @@ public class SendingIt
         var update = (await silo.Grains.Update(submitted.Update).Get(Caller.Public, none)).Value!;
         Assert.Equal((varres, "Senteret varres"), (update.Owner, update.Content.Texts.Single().Body[..15]));
         Assert.Single(update.Centres);
-    });
+    }
 
     [Theory, OnDatabases]
     public async Task is_dated_back_by_operators_alone(DatabaseKind kind)
@@ -142,7 +141,7 @@ public class SendingIt
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Ready(silo.Grains);
-        var (grain, now) = (silo.Grains.Consultation(id), TimeProvider.System.GetUtcNow());
+        var (grain, now) = (silo.Grains.Consultation(id), TestClock.Now);
         Command ByOperator() => new(Caller.System, Guid.NewGuid().ToString(), "");
         GivenVerdict verdict = new(Verdict.Dissent, [], "Vi er helt uenige i dette.", [], new(2025, 1, 1, 12, 0, 0, TimeSpan.Zero));
         Assert.Equal("consultation.backdating_not_allowed", (await grain.Judge(Does(bikuben), bikuben, verdict, none)).Refusal?.Code);
@@ -193,7 +192,7 @@ public class SendingIt
         var grain = grains.Consultation(id);
         ConsultationProfile profile = new("NOU 2026: 1", "Departementet", null, [], []);
         Assert.True(
-            (await grain.Discover(Does(kbt), new(kbt, profile, new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual), none)).Succeeded);
+            (await grain.Discover(Does(kbt), new(kbt, profile, new(TestClock.Now.AddDays(200), null), PlanRule.Usual), none)).Succeeded);
         Assert.True((await grain.Open(Does(kbt), none)).Succeeded);
         NewResponse response = new(
             kbt, [kbt, varres, bikuben], "nb", new(2, [], IfMissed.DoNotSubmit), false,

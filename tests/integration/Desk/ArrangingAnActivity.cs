@@ -247,7 +247,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task gives_each_place_once_when_everybody_signs_up_at_once()
     {
-        var (many, seats) = Trials.AreLong ? (500, 300) : (60, 40);
+        var (many, seats) = Trials.Size((60, 40), (120, 80), (500, 300));
         var (organiser, path, activity) = await Open(seats.ToString(CultureInfo.InvariantCulture));
         using var disposed = organiser;
 

@@ -49,7 +49,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
                 new { members = new[] { centre, other }.Select(it => new { member = it, role = "coordinator" }) })).Status);
 
         // Found by an earlier release, which kept the address as it was in the list.
-        var (address, now) = ($"{gateway.Government.At("/tvang")}?utm_source=regjeringen.no", TimeProvider.System.GetUtcNow());
+        var (address, now) = ($"{gateway.Government.At("/tvang")}?utm_source=regjeringen.no", TestClock.Now);
         await gateway.Services.GetRequiredService<IEventStore>().Write(
             [Statement.Of($"INSERT INTO hearing_seen (address, looked) VALUES ({address}, {now})")], now, CancellationToken.None);
 

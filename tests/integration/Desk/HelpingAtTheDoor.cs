@@ -9,7 +9,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     /// <summary>An activity with a participant, and its organiser, who looks at the list.</summary>
     private async Task<(Visitor Organiser, string Activity)> Open(bool isSoon)
     {
-        var starts = isSoon ? TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow().AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"))
+        var starts = isSoon ? TimeZoneInfo.ConvertTime(TestClock.Now.AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"))
             : new(2099, 1, 19, 18, 0, 0, TimeSpan.Zero);
         string Local(int hours) => starts.AddHours(hours).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
         var centre = await gateway.Centre();

@@ -139,7 +139,7 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task gives_each_of_a_group_a_certificate_without_storing_their_names()
     {
-        var soon = TimeZoneInfo.ConvertTime(TimeProvider.System.GetUtcNow().AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"));
+        var soon = TimeZoneInfo.ConvertTime(TestClock.Now.AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"));
         string Local(int hours) => soon.AddHours(hours).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);

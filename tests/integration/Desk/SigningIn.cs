@@ -23,6 +23,17 @@ public class SigningIn(RunningGateway gateway)
         Assert.Contains("Lenken virker ikke", other.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>The server goes by the tests' clock, and the browser by the system's.</summary>
+    [Fact]
+    public async Task lasts_as_long_in_a_browser_whose_clock_is_wrong()
+    {
+        using var person = await Visitor.For(gateway, await gateway.Centre());
+
+        var left = person.CookiesExpire.Max().ToUniversalTime() - TestClock.Real.GetUtcNow().UtcDateTime;
+
+        Assert.InRange(left.TotalDays, 179, 180);
+    }
+
     [Fact]
     public async Task works_also_when_the_button_is_pressed_twice()
     {

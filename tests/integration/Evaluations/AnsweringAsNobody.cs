@@ -21,9 +21,9 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task is_done_once_by_each_who_has_a_seat(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 2);
         Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Succeeded);
         Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
@@ -38,9 +38,9 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task is_done_once_with_each_code_however_many_try_at_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 0);
         Command make = new(Editor(Sagatun), "codes", "20");
         var codes = (await there.MakeCodes(make, 20, none)).Value;
@@ -61,9 +61,9 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task leaves_nothing_that_leads_to_who_answered(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 4);
         var hers = Assert.Single((await silo.Grains.Activity(id).OwnRegistrations(Of(1, "").By, none)).Value).Id;
         var before = await EveryTable.With(silo.Get<IDatabase>(), hers.Value);
@@ -81,9 +81,9 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task leaves_no_digest_of_what_was_asked_that_others_can_make(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Asked(silo, clock, seats: 1);
         var command = Of(1, "answer") with { Fingerprint = "digest of this" };
         Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Succeeded);
@@ -95,9 +95,9 @@ public class AnsweringAsNobody
     [Theory, OnDatabases]
     public async Task is_shown_when_the_time_is_up_also_where_nobody_was_there_to_see_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set))
+        await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             var there = await Asked(silo, clock, seats: 3);
             foreach (var person in new[] { 1, 2, 3 })
@@ -108,7 +108,7 @@ public class AnsweringAsNobody
         }
 
         clock.Now = Ends.AddDays(8);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set))
+        await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             var there = silo.Grains.Evaluation(id);
             await there.Act(none);

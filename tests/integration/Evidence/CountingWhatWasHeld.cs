@@ -17,9 +17,9 @@ public class CountingWhatWasHeld
     [Theory, OnDatabases]
     public async Task counts_for_each_that_arranged_it_once_it_was_held(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = silo.Grains.Activity(new("act-aaaaaaaaaaaa"));
         await Open(there);
         var (one, two) = (await Come(there, 1, AttendanceMode.Physical, 3), await Come(there, 2, AttendanceMode.Digital, 2));
@@ -50,9 +50,9 @@ public class CountingWhatWasHeld
     [Theory, OnDatabases]
     public async Task goes_by_years_in_Norway_and_by_what_was_asked_for(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        SetClock clock = new(Noon.AddSeconds(30)); // no whole minute: Orleans' collector rounds to one, and takes the moment itself for past
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        SetClock clock = new(Noon);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var newYear = new DateTimeOffset(2025, 12, 31, 23, 0, 0, TimeSpan.Zero);
         await Held(silo, "act-aaaaaaaaaaaa", newYear.AddHours(-1), ActivityKind.Course);
         await Held(silo, "act-bbbbbbbbbbbb", newYear, ActivityKind.Course);

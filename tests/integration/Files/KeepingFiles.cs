@@ -22,10 +22,10 @@ public class KeepingFiles
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task survives_a_backup_and_leaves_nothing_when_it_is_erased(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         var (content, backup) = (Content(), $"{database.Folder}-backup");
         FileId first, second;
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(database))
         {
             first = await Store(silo, "fil-oooooooooooo", Secret, content);
             Assert.True((await silo.Grains.Update(update).Draft(
@@ -57,11 +57,11 @@ public class KeepingFiles
     [PostgresFact]
     public async Task moves_to_another_database()
     {
-        await using var home = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var home = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var there = await Databases.Empty(DatabaseKind.Postgres);
         var content = Content();
         FileId file;
-        await using (var silo = await SiloHost.Start(home, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(home))
         {
             file = await Store(silo, "fil-oooooooooooo", Secret, content);
         }

@@ -43,7 +43,7 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway) : IC
         var memory = gateway.Services.GetRequiredService<BodyMemoryLimiter>();
 
         // Whether the request or the connection notices it first is a race.
-        for (var i = 0; i < (Trials.AreLong ? 1000 : 30); i++)
+        for (var i = 0; i < Trials.Size(30, 150, 1000); i++)
         {
             using (var socket = await Begun(address, type))
             {

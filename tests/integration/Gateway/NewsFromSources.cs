@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Gateway;
 /// </summary>
 public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSources(gateway)
 {
-    private protected static readonly DateTimeOffset yesterday = TimeProvider.System.GetUtcNow().AddDays(-1);
+    private protected static readonly DateTimeOffset yesterday = TestClock.Now.AddDays(-1);
 
     private protected const string Story = "Vi inviterer til kafé med levende musikk på torsdag, og alle som vil kan komme innom.";
 
@@ -115,5 +115,5 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
     /// <summary>What FetchRSS wrote about Vårres, as of today.</summary>
     private protected static string Varres() =>
         Encoding.UTF8.GetString(GivenFeeds.FetchRss("varres")).Replace(
-        "Tue, 10 Oct 2023 08:40:12 +0000", TimeProvider.System.GetUtcNow().ToString("R"), StringComparison.Ordinal);
+        "Tue, 10 Oct 2023 08:40:12 +0000", TestClock.Now.ToString("R"), StringComparison.Ordinal);
 }

@@ -328,7 +328,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
 
     /// <summary>HTTP tells times apart by the second.</summary>
     private static Task NextSecond(string since) =>
-        Waiting.Until(() => TimeProvider.System.GetUtcNow() >= DateTimeOffset.ParseExact(since, "R", CultureInfo.InvariantCulture).AddSeconds(1));
+        Waiting.Until(() => TestClock.Now >= DateTimeOffset.ParseExact(since, "R", CultureInfo.InvariantCulture).AddSeconds(1));
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");
 

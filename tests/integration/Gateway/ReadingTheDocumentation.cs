@@ -9,15 +9,19 @@ namespace NetworkBackend.Tests.Gateway;
 [Collection("gateway")]
 public partial class ReadingTheDocumentation(RunningGateway gateway)
 {
+    /// <summary>The pages do not change, and the tests of a class run one after the other.</summary>
+    private static Dictionary<string, IDocument>? crawled;
+
     [Fact]
     public async Task leads_to_every_operation_and_nowhere_where_nothing_is()
     {
         var pages = await Pages();
+        var anchors = pages.ToDictionary(it => it.Key, it => it.Value.QuerySelectorAll("[id]").Select(element => element.Id).ToHashSet());
         var wrong = from page in pages
                     from link in page.Value.QuerySelectorAll("a[href]")
                     let parts = Absolute(page.Key, link.GetAttribute("href")!).Split('#')
                     where parts[0].StartsWith('/') && parts[0] != "/openapi/v1.json"
-                    where !pages.TryGetValue(parts[0], out var there) || (parts.Length > 1 && there.GetElementById(parts[1]) is null)
+                    where !anchors.TryGetValue(parts[0], out var there) || (parts.Length > 1 && !there.Contains(parts[1]))
                     select $"{page.Key}: {link.OuterHtml}";
 
         Assert.Empty(wrong.Distinct());
@@ -64,7 +68,9 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     public async Task says_what_it_is_that_there_is_not() => (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
 
     /// <summary>All pages, by their addresses: those that other pages lead to.</summary>
-    private async Task<Dictionary<string, IDocument>> Pages()
+    private async Task<Dictionary<string, IDocument>> Pages() => crawled ??= await Crawl();
+
+    private async Task<Dictionary<string, IDocument>> Crawl()
     {
         Dictionary<string, IDocument> pages = [];
         Queue<string> next = new(["/docs"]);

@@ -52,7 +52,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         var owner = await Gateway.Centre();
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
         {
-            var starts = TimeProvider.System.GetUtcNow().AddDays(days);
+            var starts = TestClock.Now.AddDays(days);
             (await Gateway.Operator.Post("/v1/activities", new
             {
                 owner, kind = "seminar", title, format = "physical", starts, ends = starts.AddHours(2), organisers = new[] { Centre },

@@ -22,8 +22,8 @@ public class LabellingAKey
     [Theory, OnDatabases]
     public async Task leaves_no_trace_once_the_person_is_erased(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Issue(silo);
         Assert.Equal(["command", "key_label"], await Traces(silo));
         Assert.Equal(["Ragnhilds PC", "Ragnhilds PC"], await Labels(silo));
@@ -40,8 +40,8 @@ public class LabellingAKey
     [Theory, OnDatabases]
     public async Task lasts_when_the_read_model_is_rebuilt(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Issue(silo);
 
         await silo.Get<ReadModelRebuild>().Run(none);

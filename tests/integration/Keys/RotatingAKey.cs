@@ -92,7 +92,7 @@ public class RotatingAKey(RunningGateway gateway)
         if (listed.ValueKind != System.Text.Json.JsonValueKind.Undefined)
         {
             Assert.Equal(second.Text("id"), listed.GetProperty("successor").GetString());
-            Assert.True(listed.GetProperty("retires").GetDateTimeOffset() > TimeProvider.System.GetUtcNow());
+            Assert.True(listed.GetProperty("retires").GetDateTimeOffset() > TestClock.Now);
         }
     }
 
@@ -176,7 +176,7 @@ public class RotatingAKey(RunningGateway gateway)
         (await gateway.Public.With(issued.Text("key")).Get("/v1/centres")).IsStatus(200);
         await Waiting.Until(async () => (await Listed()).ValueKind != System.Text.Json.JsonValueKind.Null);
         var used = (await Listed()).GetDateTimeOffset();
-        Assert.InRange(used, TimeProvider.System.GetUtcNow().AddHours(-2), TimeProvider.System.GetUtcNow());
+        Assert.InRange(used, TestClock.Now.AddHours(-2), TestClock.Now);
         Assert.Equal((0, 0), (used.Minute, used.Second));
     }
 }

@@ -20,13 +20,14 @@ public class KnowingTheWeek
         new([new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))], [], first, last), OfferingAccess.WalkIn,
         new("Hamar", "Biblioteket", null, [Facility.StepFree]), "Kari møter deg i døra.");
 
+    private readonly SetClock clock = new(TestClock.OrdinaryDay);
     private int commands;
 
     [Theory, OnDatabases]
     public async Task leaves_out_holidays_and_cancels_one_date_alone(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var grains = silo.Grains;
         var offering = grains.Offering(new("off-aaaaaaaa"));
         Assert.True((await offering.Create(Next(), new("kbt"), group, publish: true, none)).Succeeded);
@@ -50,8 +51,8 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task shows_drafts_to_their_centre_alone_and_keeps_no_earlier_text(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
+        await using (var silo = await SiloHost.Start(database, with: clock.Set))
         {
             var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
             Assert.True((await offering.Create(Next(), new("kbt"), group, publish: false, none)).Succeeded);
@@ -71,13 +72,13 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task leaves_lists_and_calendars_when_nobody_has_checked_it_for_half_a_year(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         Assert.True((await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)).Succeeded);
 
         Assert.DoesNotContain((await grains.OfferingQueries.Days(null, first, last, none)).Offerings, it => it.Id.Value == "off-aaaaaaaa");
-        Assert.Empty((await grains.OfferingQueries.DaysOf(Caller.Public, new("kbt"), TimeProvider.System.GetUtcNow(), 1, 1, none)).Offerings);
+        Assert.Empty((await grains.OfferingQueries.DaysOf(Caller.Public, new("kbt"), clock.Now, 1, 1, none)).Offerings);
         Assert.Empty(await grains.OfferingQueries.Calendar(new OrganisationId("kbt"), none));
         Assert.True((await grains.OfferingQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.IsInDoubt);
 
@@ -88,8 +89,8 @@ public class KnowingTheWeek
     [Theory, OnDatabases]
     public async Task for_members_is_for_the_members_of_its_networks(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         var networks = await grains.NetworkQueries.List(null, 50, none);
         var (network, member, stranger) = await Members(networks);

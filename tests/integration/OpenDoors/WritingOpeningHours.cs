@@ -14,7 +14,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     private static readonly (string, string) create = ("If-None-Match", "*");
     private static readonly object[] workdays = [new { days = new[] { "mon", "tue", "wed", "thu", "fri" }, starts = "08:00", ends = "15:30" }];
 
-    private static string Today => Oslo.DayOf(TimeProvider.System.GetUtcNow()).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private static string Today => Oslo.DayOf(TestClock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     [Fact]
     public async Task returns_what_was_written_and_takes_it_back()

@@ -14,14 +14,14 @@ public class KeepingACentresPages
     [Theory, OnDatabases]
     public async Task finds_them_by_centre_by_words_and_by_old_address(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         PageId page = new("sagatun-kontakt");
         Command command = new(Caller.System, "bring", "");
         Assert.True((await silo.Grains.Page(page).Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)).Succeeded);
         await silo.Get<IEventStore>().Write(
             [OldAddresses.Lead("www.gammel.example", "/kontakt", page.Path), OldAddresses.Lead("", "/feed", "/feeds/all.rss")],
-            TimeProvider.System.GetUtcNow(), default);
+            TestClock.Now, default);
 
         Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.OfCentre(sagatun, 9, default)).Id);
         Assert.Empty(await silo.Grains.PageQueries.OfCentre(null, 9, default));

@@ -80,7 +80,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var (centre, host) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(centre);
         var (hers, leaders) = (await Link(centre, person), await Link(centre, person));
-        var starts = TimeProvider.System.GetUtcNow().AddDays(1);
+        var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
             "/v1/activities", new { owner = host, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
                 pools = new { physical = new { } } });
@@ -102,7 +102,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var all = Script.Embedded(database.Dialect);
         var before = all.Where(it => it.Number < 51).ToImmutableArray();
         Assert.True(before.Length < all.Length);
-        await new Migrations(database, before, TimeProvider.System).Apply();
+        await new Migrations(database, before, TestClock.Provider).Apply();
         await database.Write(async session =>
         {
             var position = 0L;
@@ -112,7 +112,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
                 await session.Execute($"""
                     INSERT INTO journal (position, stream, version, type, payload, organisation, role, at, hash)
                     VALUES ({position}, {$"person/p:{person}"}, {position}, {"person.identity_linked"}, {"{}"}, {organisation}, {"reader"},
-                      {TimeProvider.System.GetUtcNow()}, {Array.Empty<byte>()})
+                      {TestClock.Now}, {Array.Empty<byte>()})
                     """);
                 await session.Execute($"INSERT INTO identity (identity, person, issuer) VALUES ({$"{position}"}, {person}, {"staff"})");
             }
@@ -121,7 +121,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
             return true;
         });
 
-        await new Migrations(database, all, TimeProvider.System).Apply();
+        await new Migrations(database, all, TestClock.Provider).Apply();
         var rows = await database.Read(
             new("SELECT organisation, credential FROM identity ORDER BY identity", []), row => (row.TextOrNull("organisation"), row.Text("credential")), default);
         Assert.Equal(["kbt", "kbt", "", "", null], rows.Select(it => it.Item1));

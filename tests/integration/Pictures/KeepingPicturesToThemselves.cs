@@ -164,7 +164,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     private async Task<(string Centre, string Picture)> Uploaded()
     {
         var centre = await gateway.Centre();
-        ByteArrayContent file = new(Drawings.Jpeg(2000, 1500)) { Headers = { ContentType = new("image/jpeg") } };
+        ByteArrayContent file = new(Drawings.Jpeg(2000, 200)) { Headers = { ContentType = new("image/jpeg") } };
         return (centre, (await gateway.Operator.Send("POST", $"/v1/pictures?owner={centre}&alt=Kari+Navngitt", file)).IsStatus(201).Text("id"));
     }
 

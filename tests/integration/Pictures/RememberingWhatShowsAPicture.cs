@@ -1,10 +1,10 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Activities.Example;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Pictures;
 
@@ -17,8 +17,8 @@ public class RememberingWhatShowsAPicture
     [Theory, OnDatabases]
     public async Task follows_each_item_and_survives_a_rebuild(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Picture(picture);
         async Task<PictureAudience> Audience() => (await silo.Grains.PictureQueries.Audiences([picture], none))[0];
         Assert.True((await there.Store(By("store"), Sagatun, new("Kari"), [new(480, 360, [1, 2, 3])], none)).Succeeded);

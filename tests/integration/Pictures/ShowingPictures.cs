@@ -117,7 +117,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     private async Task<Reply> Upload(string centre, string alt) =>
-        (await Send($"/v1/pictures?owner={centre}&alt={Uri.EscapeDataString(alt)}&focusY=40", Drawings.Jpeg(2000, 1500), "image/jpeg")).IsStatus(201);
+        (await Send($"/v1/pictures?owner={centre}&alt={Uri.EscapeDataString(alt)}&focusY=40", Drawings.Jpeg(1000, 200), "image/jpeg")).IsStatus(201);
 
     private Task<Reply> Send(string path, byte[] file, string type, params (string, string)[] headers)
     {

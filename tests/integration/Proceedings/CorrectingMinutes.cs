@@ -23,9 +23,9 @@ public class CorrectingMinutes
     [Theory, OnDatabases]
     public async Task hides_the_uncorrected_texts_from_all_but_organisers(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Corrected(silo, clock);
         Assert.Equal("proceedings.no_version", (await there.Get(kari, PartId.Minutes, 1, none)).Refusal?.Code);
         Assert.Equal([2], await Numbers(there, kari, PartId.Minutes));
@@ -49,9 +49,9 @@ public class CorrectingMinutes
     [Theory, OnDatabases]
     public async Task erases_an_uncorrected_text_from_the_whole_database(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Corrected(silo, clock);
         Assert.Equal(["content"], await EveryTable.With(silo.Get<IDatabase>(), "Navngitt"));
 

@@ -22,9 +22,9 @@ public class ReadingWhatCameOfIt
     [Theory, OnDatabases]
     public async Task is_for_organisers_and_those_who_were_there_and_then_for_everybody(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
         Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
         Caller[] others = [per, Caller.Public, Editor(Bikuben), Editor(Varres)]; // varres is asked, and has not accepted
@@ -51,8 +51,8 @@ public class ReadingWhatCameOfIt
     [Theory, OnDatabases]
     public async Task keeps_every_version_with_who_wrote_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, new SetClock(Noon.AddSeconds(30)).Set);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         await Opened(silo);
         var there = silo.Grains.Proceedings(id);
         await Write(there, PartId.Minutes, 0, "Referat", "En.");
@@ -70,9 +70,9 @@ public class ReadingWhatCameOfIt
     [Theory, OnDatabases]
     public async Task leaves_no_name_of_those_who_agree(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (activity, there) = (await Opened(silo), silo.Grains.Proceedings(id));
         Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
         await Write(there, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");

@@ -24,9 +24,9 @@ public class ReportingOnAnActivity
     [Theory, OnDatabases]
     public async Task says_what_it_was_how_it_changed_who_came_and_what_came_of_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
         Assert.Equal(
             """
@@ -93,9 +93,9 @@ public class ReportingOnAnActivity
     [Theory, OnDatabases]
     public async Task is_for_organisers_until_it_is_reported_and_the_same_bytes_for_all(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Held(silo, clock);
         var there = silo.Grains.Proceedings(id);
         foreach (var by in new[] { Caller.Public, Editor(Bikuben), Of(1, "").By })

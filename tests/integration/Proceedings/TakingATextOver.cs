@@ -22,8 +22,8 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task into_a_section_keeps_where_it_is_from(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, new SetClock(Noon.AddSeconds(30)).Set);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         var (first, second) = await Written(silo);
         var there = silo.Grains.Consultation(hearing);
         await Begun(there, [new("Fra bordet", null, null, new(id, table, 1))]);
@@ -42,8 +42,8 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task into_an_update_says_the_same_unless_told_otherwise(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, new SetClock(Noon.AddSeconds(30)).Set);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         await Written(silo);
         UpdateDraft draft = new(Sagatun, new([], [], [], []), [], Source: new(id, table, null));
         var taken = (await silo.Grains.Update(new("upd-tttttttttttt")).Draft(By(Sagatun, "draft"), draft, none)).Value!;
@@ -62,9 +62,9 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task is_for_organisers_until_everybody_may_read_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Written(silo);
         UpdateDraft draft = new(Bikuben, new([], [], [], []), [], Source: new(id, table, null));
         var update = silo.Grains.Update(new("upd-vvvvvvvvvvvv"));
@@ -83,8 +83,8 @@ public class TakingATextOver
     [Theory, OnDatabases]
     public async Task needs_a_text_or_a_source(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, new SetClock(Noon.AddSeconds(30)).Set);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         var there = silo.Grains.Consultation(hearing);
         await Begun(there, [new("En", "Vi støtter det.", null)]);
         Assert.Equal("section.no_text", (await there.WriteSection(By(Sagatun, "none"), 1, 1, new("En", null, null), none)).Refusal?.Code);

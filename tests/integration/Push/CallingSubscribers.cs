@@ -67,6 +67,6 @@ public class CallingSubscribers
     private static SubscriberClient Calls(OutboundOptions? options = null)
     {
         options ??= new() { AllowLoopback = true };
-        return new(options, new(options) { Open = OnThisMachine.Open }, TimeProvider.System);
+        return new(options, new(options) { Open = OnThisMachine.Open }, TestClock.Provider);
     }
 }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Push;
 /// <summary>A source that has a hub, which asks and tells us through the Gateway.</summary>
 public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(gateway)
 {
-    private static readonly DateTimeOffset now = TimeProvider.System.GetUtcNow();
+    private static readonly DateTimeOffset now = TestClock.Now;
     private readonly ConcurrentQueue<Dictionary<string, string>> _asked = [];
 
     private Client Hub => new(Gateway.Public.Http, null);

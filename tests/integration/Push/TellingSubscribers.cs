@@ -202,7 +202,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await using var other = await Subscriber.Start();
         await Asks("subscribe", other.NewCallback());
         await Waiting.Until(() => other.Has.Count == 1);
-        await Write($"UPDATE push_subscription SET until = {TimeProvider.System.GetUtcNow()} WHERE topic = {Topic}");
+        await Write($"UPDATE push_subscription SET until = {TestClock.Now} WHERE topic = {Topic}");
         await Asks("subscribe");
         await Has(1);
         await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
@@ -225,7 +225,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         var gone = Topic.Replace(_centre, "nobody-here", StringComparison.Ordinal);
         await Write(
             $"UPDATE push_topic SET topic = {gone}, feed = 'centres/nobody-here' WHERE topic = {Topic}",
-            $"UPDATE push_subscription SET topic = {gone}, next = {TimeProvider.System.GetUtcNow()} WHERE topic = {Topic}");
+            $"UPDATE push_subscription SET topic = {gone}, next = {TestClock.Now} WHERE topic = {Topic}");
         await Waiting.Until(() => _subscriber.Asked.Count >= 2);
         Assert.Contains("hub.mode=denied", _subscriber.Asked.Last(), StringComparison.Ordinal);
         Assert.Contains($"hub.topic={Uri.EscapeDataString(gone)}", _subscriber.Asked.Last(), StringComparison.Ordinal);
@@ -343,7 +343,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         $"""
         WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {(long)Subscriptions.MostOfOneServer})
         INSERT INTO push_subscription (id, topic, callback, server, until, failures)
-        SELECT {_centre} || i, {Topic}, {$"https://{server}/"} || i, {server}, {TimeProvider.System.GetUtcNow().AddDays(1)}, 0 FROM n
+        SELECT {_centre} || i, {Topic}, {$"https://{server}/"} || i, {server}, {TestClock.Now.AddDays(1)}, 0 FROM n
         """);
 
     private async Task Write(params FormattableString[] statements) => await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>

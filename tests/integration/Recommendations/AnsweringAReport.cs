@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Recommendations;
 [Collection("desk")]
 public class AnsweringAReport(RunningGateway gateway)
 {
-    private static readonly string autumn = Oslo.DayOf(TimeProvider.System.GetUtcNow()).AddDays(200).ToString("O", CultureInfo.InvariantCulture);
+    private static readonly string autumn = Oslo.DayOf(TestClock.Now).AddDays(200).ToString("O", CultureInfo.InvariantCulture);
 
     [Fact]
     public async Task takes_the_service_from_its_tasks_to_the_page_that_everybody_reads()

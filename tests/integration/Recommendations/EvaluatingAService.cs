@@ -23,7 +23,7 @@ public class EvaluatingAService(RunningGateway gateway)
         var partner = Assert.Single(interview.GetProperty("partners").EnumerateArray());
         Assert.Equal((service, "commissioner"), (partner.GetProperty("id").GetString(), partner.GetProperty("role").GetString()));
 
-        var starts = TimeProvider.System.GetUtcNow().AddDays(9);
+        var starts = TestClock.Now.AddDays(9);
         (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);

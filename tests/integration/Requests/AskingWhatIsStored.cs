@@ -151,7 +151,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     private async Task<(string Activity, string Registration)> SignUp(string centre, string name, string contact, string? note)
     {
         var editor = await gateway.KeyFor(centre, "editor");
-        var tomorrow = TimeProvider.System.GetUtcNow().AddDays(1);
+        var tomorrow = TestClock.Now.AddDays(1);
         var activity = (await editor.Post(
             "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),
                 pools = new { physical = new { capacity = 5 } } })).IsStatus(201).Text("id");

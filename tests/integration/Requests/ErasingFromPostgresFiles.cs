@@ -14,8 +14,8 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task leaves_no_word_in_them_after_the_night()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
+        await using var silo = await SiloHost.Start(database);
         var registration = await Write(silo.Grains);
         await Databases.Administer(database.Options.Database!, "ANALYZE; CHECKPOINT");
         if (!CanRead(await Folder(silo)))

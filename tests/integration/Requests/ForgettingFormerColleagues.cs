@@ -14,9 +14,9 @@ public class ForgettingFormerColleagues
     [Theory, OnDatabases]
     public async Task happens_a_month_after_their_last_role_ended(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Register(silo, "per-gone0000", "Tidligere", isColleague: true);
         await Register(silo, "per-stay0000", "Trofast", isColleague: true);
         await Register(silo, "per-guest000", "Ventende", isColleague: false);

@@ -15,9 +15,9 @@ public class ForgettingUnsavedTexts
     [Theory, OnDatabases]
     public async Task happens_within_a_month(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         Assert.True(await Keep(silo, "1", 1, "Fjellvettreglene"));
         clock.Now = Noon.AddDays(28);
         Assert.True(await Keep(silo, "2", 1, "Sjøvettreglene"));
@@ -36,8 +36,8 @@ public class ForgettingUnsavedTexts
     [Theory, OnDatabases]
     public async Task keeps_the_newest_whatever_arrives_last(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         Assert.True(await Keep(silo, "1", 2, "Ny"));
         Assert.False(await Keep(silo, "1", 1, "Gammel"));
         Assert.True(await Keep(silo, "1", 2, "Ny"));

@@ -27,8 +27,8 @@ public class RestoringErasedTexts
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task brings_back_none_that_was_corrected_since(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using (var silo = await SiloHost.Start(database))
         {
             await Write(silo.Grains);
         }
@@ -57,8 +57,8 @@ public class RestoringErasedTexts
     [Theory, OnDatabases]
     public async Task goes_on_where_it_was_interrupted(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using (var silo = await SiloHost.Start(database))
         {
             await Write(silo.Grains);
             await Correct(silo.Grains);
@@ -110,7 +110,7 @@ public class RestoringErasedTexts
 
         var there = grains.Consultation(hearing);
         NewConsultation found = new(
-            Sagatun, new("NOU 2026: 1", "Departementet", null, [], []), new(TimeProvider.System.GetUtcNow().AddDays(200), null), PlanRule.Usual);
+            Sagatun, new("NOU 2026: 1", "Departementet", null, [], []), new(TestClock.Now.AddDays(200), null), PlanRule.Usual);
         Done(await there.Discover(By("discover"), found, none));
         Done(await there.Open(By("open"), none));
         NewResponse response = new(Sagatun, [Sagatun], "nb", new(1, [], IfMissed.DoNotSubmit), false, [new($"{Name} mener", $"{Name} vil ha mer tid.\n", null)]);

@@ -17,9 +17,9 @@ public class RestoringWhatWasErased
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task brings_nobody_back(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         RegistrationId registration;
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(database))
         {
             registration = await Write(silo.Grains);
             await ErasedFiles.Write(silo);
@@ -57,8 +57,8 @@ public class RestoringWhatWasErased
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task keeps_ids_alone(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Erase(silo.Grains, await Write(silo.Grains));
         await silo.Get<ErasureLog>().Write(default);
 
@@ -73,9 +73,9 @@ public class RestoringWhatWasErased
     [Theory, OnDatabases]
     public async Task repeats_what_was_erased_twice_and_what_went_with_a_person(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         RegistrationId registration;
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(database))
         {
             registration = await Write(silo.Grains);
             Caller colleague = new(Colleague, Sagatun, Role.Editor, [], null);

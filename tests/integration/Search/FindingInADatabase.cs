@@ -23,7 +23,7 @@ public class FindingInADatabase
         Random random = new(Trials.Seed);
         Dictionary<string, (SearchDocument Sheet, long Number)> model = [];
         string[] questions = [.. Corpus.Queries.Select(it => it.Query), "kurs*", "\"psykisk helse\"", "\"i hamar\" vafler", "se*", "senter brukerstyrt kurs"];
-        for (var round = 0; round < (Trials.AreLong ? 60 : 5); round++)
+        for (var round = 0; round < Trials.Size(5, 10, 60); round++)
         {
             for (var i = 0; i < 40; i++)
             {

@@ -1,8 +1,8 @@
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
-using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Search;
 
@@ -14,9 +14,9 @@ public class TakingTextsApartAnew
     [Theory, OnDatabases]
     public async Task happens_at_the_next_start_and_once(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         string[] newest;
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(database))
         {
             newest = await Terms(silo);
             await PutOlder(silo);

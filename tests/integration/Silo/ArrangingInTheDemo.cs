@@ -64,7 +64,7 @@ public sealed class ArrangingInTheDemo
         Assert.Equal((Series, ActivityFormat.Hybrid), (open.Profile.Series, open.Format));
         Assert.Equal(five, Organisers(open));
         Assert.Equal([(AttendanceMode.Physical, 250), (AttendanceMode.Digital, null)], open.Pools.Select(it => (it.Mode, it.Capacity)));
-        Assert.True(open.Starts > TimeProvider.System.GetUtcNow().AddDays(80));
+        Assert.True(open.Starts > TestClock.Now.AddDays(80));
         foreach (var feed in five.Select(it => FeedId.OfCentre(new(it))).Append(FeedId.Joint).Append(FeedId.All))
         {
             var page = await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none);

@@ -26,9 +26,9 @@ public sealed class ClosingANetwork
     [Theory, MemberData(nameof(LastMoments))]
     public async Task is_over_at_midnight_in_oslo(string day, string lastMoment)
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         SetClock clock = new(new(2024, 12, 1, 12, 0, 0, TimeSpan.Zero));
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, clock.Now);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (profile, last) = (new NetworkProfile(NetworkKind.Learning, "Rogaland", [], null, DateOnly.Parse(day, null)),
             DateTimeOffset.Parse(lastMoment, null));
         Done(await silo.Grains.Network(network).Put(By(Caller.System), profile, none));

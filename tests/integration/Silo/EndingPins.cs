@@ -14,67 +14,68 @@ public sealed class EndingPins
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public Task needs_nobody_and_is_told_to_who_watches(DatabaseKind kind) => Soon.Run(2, async soon =>
+    public async Task needs_nobody_and_is_told_to_who_watches(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        SetClock clock = new(TestClock.OrdinaryDay);
+        var due = clock.Now.AddSeconds(1);
+        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var update = await Publish(silo, "upd-pinned00001");
-        var pinned = await Pin(silo, update, soon.At);
-        var other = await Pin(silo, await Publish(silo, "upd-pinned00002"), soon.At.AddDays(1));
+        var pinned = await Pin(silo, update, due);
+        var other = await Pin(silo, await Publish(silo, "upd-pinned00002"), due.AddDays(1));
         var before = await silo.Grains.Feed(feed).Window(none);
-        soon.Prepared();
         Assert.True(before.Version >= other.Version && pinned.Version < other.Version);
         Assert.Equal(["upd-pinned00002", "upd-pinned00001"], before.Pinned.Select(it => it.Update.Value));
 
+        clock.Now = due;
         var after = await silo.Grains.Feed(feed).Watch(before.Version, none);
 
         Assert.Equal(["upd-pinned00002"], after!.Pinned.Select(it => it.Update.Value));
         Assert.Contains(after.Entries, it => it.Update == update && it.PinnedUntil is null);
-        Assert.True(TimeProvider.System.GetUtcNow() >= soon.At);
-    });
+    }
 
     [Theory, OnDatabases]
-    public Task is_made_good_at_the_next_start(DatabaseKind kind) => Soon.Run(3, async soon =>
+    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var first = await SiloHost.Start(database, SiloHost.DemoFile))
+        SetClock clock = new(TestClock.OrdinaryDay);
+        var due = clock.Now.AddSeconds(1);
+        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using (var first = await SiloHost.Start(database, with: clock.Set))
         {
             var update = await Publish(first, "upd-pinned00003");
-            await Pin(first, update, soon.At);
+            await Pin(first, update, due);
         }
 
-        // Nothing may run when its time comes.
-        soon.Prepared();
-        await soon.Comes();
-        await using var second = await SiloHost.Start(database, SiloHost.DemoFile);
+        clock.Now = due;
+        await using var second = await SiloHost.Start(database, with: clock.Set);
 
         var window = await second.Grains.Feed(feed).Window(none);
         Assert.Empty(window.Pinned);
         Assert.Contains(window.Entries, it => it.Update.Value == "upd-pinned00003");
-    });
+    }
 
     [Theory, OnDatabases]
     public async Task comes_with_the_end_of_the_entry(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var update = await Publish(silo, "upd-pinned00004");
-        await Pin(silo, update, TimeProvider.System.GetUtcNow().AddDays(1));
+        await Pin(silo, update, TestClock.Now.AddDays(1));
 
         Assert.True((await silo.Grains.Update(update).Withdraw(By("w"), "Feil", none)).Succeeded);
 
         Assert.Empty((await silo.Grains.Feed(feed).Window(none)).Pinned);
         Assert.Equal("feed.no_entry",
-            (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TimeProvider.System.GetUtcNow().AddDays(1), null), none)).Refusal?.Code);
+            (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TestClock.Now.AddDays(1), null), none)).Refusal?.Code);
     }
 
     /// <summary>A repeat gives the first answer again, whatever happened since.</summary>
     [Theory, OnDatabases]
     public async Task is_not_undone_by_a_repeat(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
-        var (update, until) = (await Publish(silo, "upd-pinned00005"), TimeProvider.System.GetUtcNow().AddDays(1));
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
+        var (update, until) = (await Publish(silo, "upd-pinned00005"), TestClock.Now.AddDays(1));
         await Pin(silo, update, until);
         var again = await silo.Grains.Feed(feed).Pin(By("same"), update, new(until, null), none);
         Assert.Equal((until, false), (again.Value!.Until, again.Replayed));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
@@ -22,8 +23,8 @@ public sealed class ErasingBytes
     [Fact]
     public async Task leaves_none_of_many_people_in_any_file()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         foreach (var i in Shuffled())
         {
             Assert.True(
@@ -48,8 +49,8 @@ public sealed class ErasingBytes
     [Fact]
     public async Task waits_for_whoever_still_reads_it()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         PersonDetails details = new(Name, null);
         await silo.Grains.Person(Id(1)).Register(new(Caller.System, "register", ""), details, CancellationToken.None);
         await using (var reader = new SqliteConnection(silo.Get<IDatabase>().ConnectionString + ";Pooling=False"))
@@ -71,8 +72,8 @@ public sealed class ErasingBytes
     [Fact]
     public async Task takes_a_redacted_text_too()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(new("upd-redacted1"));
         Caller editor = new(null, kbt, Role.Editor, [], null);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
@@ -89,8 +90,8 @@ public sealed class ErasingBytes
     [Fact]
     public async Task happens_at_the_next_start_at_the_latest()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using (var silo = await SiloHost.Start(database))
         {
         }
 
@@ -145,11 +146,8 @@ public sealed class ErasingBytes
     }
 
     /// <summary>The words of the form <c>word0000x</c> that stand in the files, once each, in order.</summary>
-    private static List<string> Traces(FreshDatabase database, string word)
-    {
-        var text = Contents(database);
-        return [.. Enumerable.Range(0, People).Select(i => $"{word}{i:d4}x").Where(it => text.Contains(it, StringComparison.Ordinal)).Order()];
-    }
+    private static List<string> Traces(FreshDatabase database, string word) =>
+        [.. Regex.Matches(Contents(database), $"{word}[0-9]{{4}}x").Select(it => it.Value).Distinct().Order()];
 
     private static bool InFiles(FreshDatabase database, string word) => Contents(database).Contains(word, StringComparison.Ordinal);
 
@@ -171,7 +169,7 @@ public sealed class ErasingBytes
         var began = Stopwatch.GetTimestamp();
         while (!isGone() && Stopwatch.GetElapsedTime(began) < patience)
         {
-            await Task.Delay(50);
+            await Task.Delay(200);
         }
     }
 }

@@ -17,9 +17,9 @@ public sealed class ErasingDeletedDrafts
     [Theory, OnDatabases]
     public async Task happens_by_itself_after_thirty_days(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (deleted, restored) = (silo.Grains.Update(new("upd-erased0001")), silo.Grains.Update(new("upd-erased0002")));
         await Delete(silo, "upd-erased0001", "Forglemmegei");
         await Delete(silo, "upd-erased0002", "Hestehov");

@@ -19,8 +19,8 @@ public sealed class ErasingPeople
     [Theory, OnDatabases]
     public async Task leaves_no_trace_in_any_table_and_the_chain_whole(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var grain = silo.Grains.Person(person);
         Assert.True((await grain.Register(new(Caller.System, "register", digest), details, CancellationToken.None)).Succeeded);
         Assert.True((await grain.Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, CancellationToken.None)).Succeeded);

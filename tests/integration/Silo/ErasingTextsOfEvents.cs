@@ -28,10 +28,10 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task of_an_activity_leaves_only_the_current_ones(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var activity = silo.Grains.Activity(id);
-        var (starts, ends) = (TimeProvider.System.GetUtcNow().AddDays(10), TimeProvider.System.GetUtcNow().AddDays(11));
+        var (starts, ends) = (TestClock.Now.AddDays(10), TestClock.Now.AddDays(11));
         ProgrammeSession session = new(new(starts, null), new(ends, null), $"Spør {Name}", null, null, [new($"{Name} selv", null)]);
         Done(await activity.Propose(
             Asks("propose"), new(kbt, named, ActivityFormat.Physical, new(new(starts, null), new(ends, null), null), [session], [], new(new(9, []), null, null),
@@ -62,8 +62,8 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task of_a_centre_leaves_no_trace_in_its_snapshot(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using (var silo = await SiloHost.Start(database))
         {
             var there = silo.Grains.Centre(kbt);
             for (var i = 0; i < 99; i++)
@@ -95,8 +95,8 @@ public sealed class ErasingTextsOfEvents
     [Fact]
     public async Task leaves_no_bytes_in_the_file()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Centre(kbt);
         for (var i = 0; i < 205; i++)
         {
@@ -115,8 +115,8 @@ public sealed class ErasingTextsOfEvents
     [Fact]
     public async Task leaves_the_resource_out_of_exports_as_of_that_time()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         var there = silo.Grains.Centre(kbt);
         Done(await there.Put(Asks("name"), centre with { Name = Name }, none));
         var then = await silo.Grains.ChangeQueries.Last(none);
@@ -136,8 +136,8 @@ public sealed class ErasingTextsOfEvents
     [Theory, OnDatabases]
     public async Task without_an_event_that_lists_them_is_noticed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var verifier = silo.Get<JournalVerifier>();
         Assert.Null((await verifier.Verify(none)).Break);
 

@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Silo;
 public sealed class FindingUpdates
 {
     private const int Seed = 20240517;
-    private static readonly int steps = Trials.AreLong ? 400 : 200;
+    private static readonly int steps = Trials.Size(200, 300, 400);
     private const int Page = 3;
 
     private static readonly OrganisationId sagatun = new("sagatun");
@@ -22,8 +22,8 @@ public sealed class FindingUpdates
     [Theory, OnDatabases]
     public async Task gives_what_looking_at_each_of_them_gives(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed).Go(steps);
         var all = await List(silo, Caller.System, anything);
         var middle = all[all.Length / 2] is var one ? one.Published ?? one.Created : default;
@@ -35,13 +35,19 @@ public sealed class FindingUpdates
         var (member, stranger) = (members.First(it => it != sagatun), new OrganisationId("nobody-at-all"));
         Assert.Contains(sagatun, members);
 
+        Caller[] callers =
+        [
+            Caller.Public, Caller.System, Reader(sagatun), Reader(member), Reader(stranger), Reader(sagatun) with { Role = Role.None },
+            Reader(sagatun) with { Scopes = ["sources.read"] }, Reader(sagatun) with { Scopes = ["consents.write"] },
+            Caller.System with { Scopes = ["consents.write"] },
+        ];
+        Random random = new(Seed);
         var found = 0;
         foreach (var filter in Filters(middle))
         {
-            foreach (var by in (Caller[])[
-                Caller.Public, Caller.System, Reader(sagatun), Reader(member), Reader(stranger), Reader(sagatun) with { Role = Role.None },
-                Reader(sagatun) with { Scopes = ["sources.read"] }, Reader(sagatun) with { Scopes = ["consents.write"] },
-                Caller.System with { Scopes = ["consents.write"] }])
+            // The usual run asks with each filter as two of the callers, and long runs as all of them.
+            random.Shuffle(callers);
+            foreach (var by in Trials.AreLong ? callers : callers[..2])
             {
                 var expected = all.Where(it => Sees(by, it, members) && Fits(filter, it)).Select(it => it.Id).ToArray();
                 Assert.Equal(expected, (await List(silo, by, filter)).Select(it => it.Id));

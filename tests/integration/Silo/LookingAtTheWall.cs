@@ -18,13 +18,13 @@ public sealed class LookingAtTheWall
     [Theory, OnDatabases]
     public async Task shows_how_long_each_centre_has_been_silent(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         Assert.True(
             (await silo.Grains.Centre(quiet).Put(Operator("quiet"), new(CentreKind.Local, "Stille", null, null, null, null, [], [], null), none)).Succeeded);
 
         // At noon: forty times 24 hours ago may be another day, where summer time ended in between.
-        DateTimeOffset longAgo = new(Oslo.DayOf(TimeProvider.System.GetUtcNow()).AddDays(-40).ToDateTime(new(12, 0)), TimeSpan.Zero);
+        DateTimeOffset longAgo = new(Oslo.DayOf(TestClock.Now).AddDays(-40).ToDateTime(new(12, 0)), TimeSpan.Zero);
 
         var wall = await Wall(silo);
         Assert.Equal(wall.Centres.Select(it => it.Id.Value).Order(StringComparer.Ordinal), wall.Centres.Select(it => it.Id.Value));
@@ -43,8 +43,8 @@ public sealed class LookingAtTheWall
     [Theory, OnDatabases]
     public async Task shows_what_a_centre_accepted_and_nothing_that_is_for_members(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var before = Of(await Wall(silo), varres).Newest;
         await Publish(silo, "upd-wall00000003", kbt, invite: varres);
         Assert.Equal(("upd-wall00000003", before), (Of(await Wall(silo), kbt).Newest, Of(await Wall(silo), varres).Newest));

@@ -23,8 +23,8 @@ public sealed class MembersAtOnce
     [Theory, OnDatabases]
     public async Task become_members_by_both_sides_consent_alone(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(it => Walk(silo.Grains, Seed + it)));
 
         var happened = 0;

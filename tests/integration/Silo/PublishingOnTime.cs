@@ -13,42 +13,44 @@ public sealed class PublishingOnTime
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public Task needs_nobody(DatabaseKind kind) => Soon.Run(2, async soon =>
+    public async Task needs_nobody(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        SetClock clock = new(TestClock.OrdinaryDay);
+        var due = clock.Now.AddSeconds(1);
+        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var before = await silo.Grains.Feed(FeedId.All).Window(none);
-        await Write(silo, "upd-ontime0001", soon.At);
-        await Write(silo, "upd-ontime0002", soon.At.AddDays(1));
+        await Write(silo, "upd-ontime0001", due);
+        await Write(silo, "upd-ontime0002", due.AddDays(1));
         var meanwhile = await silo.Grains.Feed(FeedId.All).Window(none);
-        soon.Prepared();
         Assert.True(meanwhile.Version == before.Version, "an update was published before its time");
 
+        clock.Now = due;
         var after = await silo.Grains.Feed(FeedId.All).Watch(before.Version, none);
 
         Assert.Equal("upd-ontime0001", after!.Entries[0].Update.Value);
-        Assert.InRange(after.Entries[0].Published - soon.At, TimeSpan.Zero, TimeSpan.FromSeconds(30));
+        Assert.Equal(due, after.Entries[0].Published);
         Assert.Equal(UpdateState.Draft, (await silo.Grains.Update(new("upd-ontime0002")).Get(editor, none)).Value!.State);
-    });
+    }
 
     [Theory, OnDatabases]
-    public Task is_made_good_at_the_next_start(DatabaseKind kind) => Soon.Run(3, async soon =>
+    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using (var first = await SiloHost.Start(database, SiloHost.DemoFile))
+        SetClock clock = new(TestClock.OrdinaryDay);
+        var due = clock.Now.AddSeconds(1);
+        await using var database = await DemoDatabase.Fresh(kind, clock.Now);
+        await using (var first = await SiloHost.Start(database, with: clock.Set))
         {
-            await Write(first, "upd-ontime0003", soon.At);
+            await Write(first, "upd-ontime0003", due);
         }
 
-        // Nothing may run when its time comes.
-        soon.Prepared();
-        await soon.Comes();
-        await using var second = await SiloHost.Start(database, SiloHost.DemoFile);
+        clock.Now = due;
+        await using var second = await SiloHost.Start(database, with: clock.Set);
 
         var it = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
         Assert.Equal((UpdateState.Published, null), (it.State, it.PublishAt));
         Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry => entry.Update.Value == "upd-ontime0003");
-    });
+    }
 
     private static async Task Write(SiloHost silo, string id, DateTimeOffset at)
     {

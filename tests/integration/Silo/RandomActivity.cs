@@ -20,7 +20,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
 
     public async Task Go(int steps)
     {
-        var starts = TimeProvider.System.GetUtcNow().AddDays(100);
+        var starts = TestClock.Now.AddDays(100);
         ActivityProfile profile = new(
             ActivityKind.Course, "Kurs", "nb", "Om å lytte", "kurs", new("knutepunkt"), "Trondheim", null, FundingStatus.Secured, ["hope"],
             [new(new("napha"), PartnerRole.Speaker)]);
@@ -51,7 +51,7 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         ActivityId other = new($"{Id}ff");
         Assert.True((await grains.Activity(other).Propose(By(centres[0]), activity, none)).Succeeded);
         var there = grains.Evaluation(other);
-        EvaluationPlan plan = new([new("overall", null, null, []), new("best", null, null, [])], new(TimeProvider.System.GetUtcNow().AddDays(1), null), 3);
+        EvaluationPlan plan = new([new("overall", null, null, []), new("best", null, null, [])], new(TestClock.Now.AddDays(1), null), 3);
         Assert.True((await there.Plan(By(centres[0]), 0, plan, none)).Succeeded);
         foreach (var code in (await there.MakeCodes(By(centres[0]), 5, none)).Value)
         {

@@ -20,7 +20,7 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [new("Notat", "https://example.org")], ["Hva mener dere?"]);
         Assert.True(
-            (await There.Discover(By(centres[0]), new(centres[0], profile, new(TimeProvider.System.GetUtcNow().AddDays(100), null), PlanRule.Usual),
+            (await There.Discover(By(centres[0]), new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
                 none)).Succeeded);
         OrganisationId other = new("bikuben");
         Assert.True((await There.Decline(By(other), other, none)).Succeeded);

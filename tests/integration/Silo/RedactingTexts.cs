@@ -24,8 +24,8 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task of_an_earlier_revision_leaves_no_trace_of_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named with { Body = $"{Name}, først" }, nynorsk);
         Done(await update.Revise(Asks("edit"), Says(named, nynorsk), CancellationToken.None));
@@ -56,8 +56,8 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task of_every_revision_erases_an_update_unless_somebody_has_changed_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named);
         var read = Done(await update.Revise(Asks("edit"), Says(named with { Body = "Kortere" }), CancellationToken.None));
@@ -81,8 +81,8 @@ public sealed class RedactingTexts
     [Fact]
     public async Task hides_them_from_the_moment_that_others_are_told()
     {
-        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
+        await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
@@ -99,8 +99,8 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task of_the_current_revision_takes_it_out_of_the_feeds_until_it_is_revised(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named, nynorsk);
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
@@ -126,8 +126,8 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task without_a_redaction_in_the_journal_is_noticed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
         var verifier = silo.Get<JournalVerifier>();
         Assert.Null((await verifier.Verify(CancellationToken.None)).Break);
@@ -145,8 +145,8 @@ public sealed class RedactingTexts
     [Theory, OnDatabases]
     public async Task by_taking_their_row_away_is_noticed(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
         await silo.Get<IDatabase>().Write(async session =>
         {

@@ -23,8 +23,8 @@ public sealed class SynchronisingAgain
     [Theory, OnDatabases]
     public async Task finishes_it_and_changes_nothing_twice(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         foreach (var entry in list[1..3])
         {
             await silo.Grains.Membership(network, entry.Member).Sync(command with { Id = $"list/{entry.Member}" }, entry.Role, null, none);
@@ -58,8 +58,8 @@ public sealed class SynchronisingAgain
     [Theory, OnDatabases]
     public async Task ends_with_the_authority_of_whoever_sent_it(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await silo.Get<IEventStore>().Append(
             new("membership-sync/s:knutepunkt/list", 0, [new("sync.begun", """{"entries":5}""", [])], [], [], null, new("list", "print"), leader,
                 new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero)), none);

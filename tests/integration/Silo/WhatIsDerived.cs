@@ -15,16 +15,16 @@ namespace NetworkBackend.Tests.Silo;
 public sealed class WhatIsDerived
 {
     private const int Seed = 20230829;
-    private static readonly int steps = Trials.AreLong ? 900 : 300;
+    private static readonly int steps = Trials.Size(300, 450, 900);
     private const int EventsBetweenSnapshots = 100;
 
     [Theory, OnDatabases]
     public async Task without_snapshots_every_answer_is_the_same(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind);
         string[] before;
         RandomStory story;
-        await using (var silo = await SiloHost.Start(database, SiloHost.DemoFile))
+        await using (var silo = await SiloHost.Start(database))
         {
             story = new(silo.Grains, Seed);
             await story.Go(steps);
@@ -58,8 +58,8 @@ public sealed class WhatIsDerived
     [Theory, OnDatabases]
     public async Task the_read_model_replayed_out_of_the_journal_has_the_same_rows(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed).Go(steps);
         await new RandomResponse(silo.Grains, Seed).Go(steps);
         await new RandomActivity(silo.Grains, Seed).Go(steps);
@@ -82,8 +82,8 @@ public sealed class WhatIsDerived
     [Theory, OnDatabases]
     public async Task the_chain_verifies_after_a_long_story(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         await new RandomStory(silo.Grains, Seed + 1).Go(steps / 4);
 
         Assert.Null((await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break);

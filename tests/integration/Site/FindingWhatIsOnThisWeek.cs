@@ -14,7 +14,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 {
     private static readonly string[] everyDay = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
-    private static DateTime Tomorrow => NorwegianDates.Local(TimeProvider.System.GetUtcNow()).Date.AddDays(1);
+    private static DateTime Tomorrow => NorwegianDates.Local(TestClock.Now).Date.AddDays(1);
 
     [Fact]
     public async Task offerings_and_activities_stand_in_one_list_by_day()

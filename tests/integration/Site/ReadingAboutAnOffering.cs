@@ -44,7 +44,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     [Fact]
     public async Task it_asks_people_to_ring_first_if_nobody_has_checked_it_for_half_a_year()
     {
-        var (centre, id) = await Offering("Kor", TimeProvider.System.GetUtcNow().UtcDateTime.AddDays(-182));
+        var (centre, id) = await Offering("Kor", TestClock.Now.UtcDateTime.AddDays(-182));
         var page = await Page($"/tilbud/{id}");
 
         Assert.Equal("Ring først", page.QuerySelector(".night .unlit")!.TextContent);

@@ -88,7 +88,7 @@ public class AScriptThatOthersCannotRunBeside
         public Task<(int Version, bool Fresh)> Apply(Script script, int patience = 0)
         {
             ImmutableArray<Script> scripts = [.. Script.Embedded(database.Dialect), script];
-            return new Migrations(database, scripts, TimeProvider.System) { Patience = TimeSpan.FromSeconds(patience) }.Apply();
+            return new Migrations(database, scripts, TestClock.Provider) { Patience = TimeSpan.FromSeconds(patience) }.Apply();
         }
 
         public async ValueTask DisposeAsync()

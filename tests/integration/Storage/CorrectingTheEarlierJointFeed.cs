@@ -35,7 +35,7 @@ public class CorrectingTheEarlierJointFeed
 
     private static async Task Left(OpenStorage storage, string update, ConsentState consent)
     {
-        var joined = FeedChanges.Shared(FeedId.Joint, new EntryJoined(new UpdateId(update), 2, 1, TimeProvider.System.GetUtcNow()), Caller.System, default);
+        var joined = FeedChanges.Shared(FeedId.Joint, new EntryJoined(new UpdateId(update), 2, 1, TestClock.Now), Caller.System, default);
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { Shared = [joined] }));
         await storage.Run($"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, others, topics, tags, networks, audience, redactions)

@@ -170,5 +170,5 @@ public class TheSchema
     private static IDatabase Reach(FreshDatabase fresh) => OpenStorage.Reach(fresh.Options);
 
     private static Task<(int Version, bool Fresh)> Apply(IDatabase database, ImmutableArray<Script> scripts) =>
-        new Migrations(database, scripts, TimeProvider.System).Apply();
+        new Migrations(database, scripts, TestClock.Provider).Apply();
 }

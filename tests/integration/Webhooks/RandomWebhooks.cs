@@ -39,7 +39,7 @@ public class RandomWebhooks
             }
 
             receiver.Answers = _ => Task.FromResult(Chosen(chance));
-            for (var step = 0; step < (Trials.AreLong ? 400 : 60); step++)
+            for (var step = 0; step < Trials.Size(60, 120, 400); step++)
             {
                 switch (chance.Next(10))
                 {

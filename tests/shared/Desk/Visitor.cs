@@ -34,6 +34,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>The cookies, as a request has them.</summary>
     public string Cookies => cookies.GetCookieHeader(addresses[0]);
 
+    /// <summary>When the browser forgets its cookies, by its own clock; <see cref="DateTime.MinValue"/> for when it is closed.</summary>
+    public IEnumerable<DateTime> CookiesExpire => cookies.GetAllCookies().Select(it => it.Expires);
+
     private HttpClient Http => http ??= new(new TryingAgain(new SocketsHttpHandler { CookieContainer = cookies }), disposeHandler: true);
 
     /// <summary>A person who has a role somewhere and opened the link that they were given.</summary>

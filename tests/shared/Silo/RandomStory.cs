@@ -46,7 +46,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
         var view = (await update.Get(Caller.System, CancellationToken.None)).Value!;
         _ = _random.Next(10) switch
         {
-            8 => await update.Schedule(By(view.Owner), new(TimeProvider.System.GetUtcNow().AddDays(1 + _random.Next(3)), null), CancellationToken.None),
+            8 => await update.Schedule(By(view.Owner), new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None),
             9 when _random.Next(2) == 0 => await update.Unschedule(By(view.Owner), CancellationToken.None),
             9 => await update.Redact(By(view.Owner), new(1 + _random.Next(view.Revision), [], "Et navn"), CancellationToken.None),
             0 or 1 => await update.Publish(By(view.Owner), CancellationToken.None),
@@ -66,7 +66,7 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
         _ = _random.Next(4) == 0
             ? (await grains.Feed(feed).Unpin(by, update, CancellationToken.None)).Refusal
             : (await grains.Feed(feed).Pin(
-                by, update, new(TimeProvider.System.GetUtcNow().AddDays(1 + _random.Next(3)), null), CancellationToken.None)).Refusal;
+                by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)).Refusal;
     }
 
     private Task<Outcome<UpdateView>> Answer(IUpdateGrain update, OrganisationId centre) =>

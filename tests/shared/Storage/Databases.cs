@@ -21,6 +21,10 @@ public static class Databases
     private static readonly Lazy<Task<string>> server = new(FindServer);
     private static readonly Lazy<Task<string>> template = new(MakeTemplate);
     private static readonly Lazy<Task<string>> sqliteTemplate = new(MakeSqliteTemplate);
+
+    /// <summary>In memory, copying files takes a third of the time of writing them to the log. On a disk, its two checkpoints take longer.</summary>
+    private static readonly string copyStrategy = new DriveInfo(Path.GetTempPath()).DriveType == DriveType.Ram ? "file_copy" : "wal_log";
+
     private static int made;
 
     /// <summary>Those that tests of storage run on: <c>NETWORK_TEST_DATABASE</c> names one of them.</summary>
@@ -61,6 +65,35 @@ public static class Databases
         return fresh;
     }
 
+    /// <summary>A new database with the data and the data folder of another one, on which nothing may be running.</summary>
+    internal static async Task<FreshDatabase> CopyOf(FreshDatabase original)
+    {
+        var copy = await Make(original.Kind, () => Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.Database).Database!));
+        foreach (var file in Directory.GetFiles(original.Folder))
+        {
+            File.Copy(file, Path.Combine(copy.Folder, Path.GetFileName(file)));
+        }
+
+        return copy;
+    }
+
+    /// <summary>Removes a database when the test run ends. A private server goes anyway, with all that it has.</summary>
+    internal static void DisposeAtExit(FreshDatabase database)
+    {
+        if (Given is not null || database.Kind == DatabaseKind.Sqlite)
+        {
+            AppDomain.CurrentDomain.ProcessExit += (_, _) => database.DisposeAsync().AsTask().GetAwaiter().GetResult();
+        }
+    }
+
+    /// <summary>The same options with time limits that a busy machine does not reach.</summary>
+    internal static StorageOptions WithLongLimits(StorageOptions options) => options with
+    {
+        TransactionPatience = TimeSpan.FromSeconds(60),
+        LockPatience = TimeSpan.FromSeconds(90),
+        StatementPatience = TimeSpan.FromSeconds(120),
+    };
+
     /// <summary>An empty one on another server, with its files in a tablespace.</summary>
     internal static async Task<FreshDatabase> In(string tablespace, string server)
     {
@@ -98,9 +131,7 @@ public static class Databases
         }
 
         var name = $"test_{Environment.ProcessId}_{Interlocked.Increment(ref made)}";
-
-        // Copying files takes a third of the time of writing them to the log, which is the default.
-        await Administer(await server.Value, $"CREATE DATABASE {name} TEMPLATE {await model()} STRATEGY file_copy");
+        await Administer(await server.Value, $"CREATE DATABASE {name} TEMPLATE {await model()} STRATEGY {copyStrategy}");
         return new(kind, folder, new NpgsqlConnectionStringBuilder(await server.Value) { Database = name, IncludeErrorDetail = true }.ToString());
     }
 
@@ -115,7 +146,7 @@ public static class Databases
         var folder = Folder();
         await using (var database = OpenStorage.Reach(new StorageOptions { DataFolder = folder }))
         {
-            await new Migrations(database, Script.Embedded(database.Dialect), TimeProvider.System).Apply();
+            await new Migrations(database, Script.Embedded(database.Dialect), TestClock.Provider).Apply();
         }
 
         var made = Path.Combine(folder, DataFiles.Sqlite);
@@ -133,7 +164,7 @@ public static class Databases
             DataFolder = Path.GetTempPath(),
         };
         await using var database = OpenStorage.Reach(options);
-        await new Migrations(database, Script.Embedded("postgres"), TimeProvider.System).Apply();
+        await new Migrations(database, Script.Embedded("postgres"), TestClock.Provider).Apply();
         if (Given is not null)
         {
             AppDomain.CurrentDomain.ProcessExit += (_, _) => Administer(Given, $"DROP DATABASE IF EXISTS {name}").GetAwaiter().GetResult();
@@ -150,19 +181,13 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
 
     public string Folder => folder;
 
-    /// <summary>
-    /// Options that lead to it. The key is the same for all, so that two processes can share it. The time limits are long, because a test must not fail on a
-    /// machine that is busy.
-    /// </summary>
-    public StorageOptions Options { get; } = new()
+    /// <summary>Options that lead to it. The key is the same for all, so that two processes can share it.</summary>
+    public StorageOptions Options { get; } = Databases.WithLongLimits(new()
     {
         Database = connection,
         DataFolder = folder,
-        TransactionPatience = TimeSpan.FromSeconds(60),
-        LockPatience = TimeSpan.FromSeconds(90),
-        StatementPatience = TimeSpan.FromSeconds(120),
         JournalKey = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff",
-    };
+    });
 
     /// <summary>
     /// Ends when nothing waits to be told. What a process that is killed before leaves untold, the next one tells as it starts: one that is to die of a request

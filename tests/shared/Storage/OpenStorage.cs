@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Storage;
 
@@ -30,7 +32,8 @@ internal sealed class OpenStorage : IAsyncDisposable
 
     public static async Task<OpenStorage> Open(StorageOptions options)
     {
-        var services = new ServiceCollection().AddLogging().AddNetworkStorage(options).BuildServiceProvider();
+        var services = new ServiceCollection().AddLogging(logging => logging.AddProvider(ServerWarnings.Current))
+            .AddSingleton(TestClock.Provider).AddNetworkStorage(options).BuildServiceProvider();
         try
         {
             await services.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);

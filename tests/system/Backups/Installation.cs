@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
@@ -51,8 +50,7 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     public Task<Server> Start(string program) => Start(program, withoutLimits);
 
     /// <summary>Starts it with its clock at another time.</summary>
-    public Task<Server> StartAt(DateTimeOffset now) =>
-        Start(Server.Program, new(withoutLimits) { ["NETWORK_CLOCK_STARTS"] = now.ToString("O", CultureInfo.InvariantCulture) });
+    public Task<Server> StartAt(DateTimeOffset now) => Start(Server.Program, new(withoutLimits.Concat(Server.StartingAt(now))));
 
     private async Task<Server> Start(string program, Dictionary<string, string> environment)
     {

@@ -32,6 +32,9 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     /// <summary>What silos that are started next have in their environment besides their secrets.</summary>
     public IReadOnlyDictionary<string, string> Environment { get; set; } = new Dictionary<string, string>();
 
+    /// <summary>The variables that choose the clock of every process.</summary>
+    public IReadOnlyDictionary<string, string> Clock { get; set; } = new Dictionary<string, string>();
+
     /// <summary>What the processes that are started next run.</summary>
     public string Program { get; set; } = Server.Program;
 
@@ -88,7 +91,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
                 "--role", "silo", "--port", "0", "--advertise", place.Address, "--silo-port", $"{place.SiloPort}", "--gateway-port", $"{place.GatewayPort}",
                 .. Everywhere,
             ],
-            new Dictionary<string, string>(secrets.Concat(Environment)),
+            new Dictionary<string, string>(secrets.Concat(Environment).Concat(Clock)),
             place.By);
         _silos[silo] = server;
         await server.Started(patience);
@@ -102,7 +105,7 @@ internal sealed class Cluster : IServed, IAsyncDisposable
             "--role", "api", "--port", $"{GatewayPorts[gateway]}", "--reads-per-minute", "0", "--writes-per-minute", "0", "--drain-delay-seconds", "2",
             "--silos", string.Join(',', (silos is [] ? [.. _places] : silos).Select(it => $"{it.Address}:{it.GatewayPort}")), .. Everywhere,
         ],
-        null);
+        Clock);
 
     /// <summary>Starts one of the gateways to some of the silos, or to all, and waits until it answers.</summary>
     public async Task StartGateway(int gateway, params Place[] silos) => await BeginGateway(gateway, silos).Started(patience);

@@ -17,7 +17,7 @@ public class CuttingOffASilo
 {
     private const int CutOff = 2;
     private const string Appends = "network.append.duration";
-    private static readonly int rounds = Trials.AreLong ? 10 : 1;
+    private static readonly int rounds = Trials.Size(1, 2, 10);
 
     [PostgresFact]
     public async Task leaves_one_winner_of_every_revision()

@@ -10,7 +10,7 @@ public class KillingSilos
     [PostgresFact]
     public async Task under_load_loses_nothing_and_does_nothing_twice()
     {
-        var kills = Trials.AreLong ? 20 : 2;
+        var kills = Trials.Size(2, 4, 20);
         Random random = new(Trials.Seed);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();

@@ -11,7 +11,7 @@ public class LosingAGateway
     [PostgresFact]
     public async Task is_not_noticed_by_those_who_go_on_by_the_other()
     {
-        var kills = Trials.AreLong ? 10 : 2;
+        var kills = Trials.Size(2, 3, 10);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
         await using var load = await MixedLoad.On(cluster);

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Cluster;
 public class LosingSilos
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
-    private static readonly int rounds = Trials.AreLong ? 5 : 1;
+    private static readonly int rounds = Trials.Size(1, 1, 5);
 
     [PostgresFact]
     public async Task has_their_grains_answer_elsewhere_and_loses_nothing()
@@ -70,10 +70,10 @@ public class LosingSilos
     /// <summary>Kills one; gives how long it took from then on until what was on it answered from another. Then it comes back.</summary>
     private static async Task<TimeSpan> LoseOne(Cluster cluster, int silo, CentreWriters centres)
     {
-        var killed = TimeProvider.System.GetTimestamp();
+        var killed = TestClock.Provider.GetTimestamp();
         await cluster.Kill(silo);
         await centres.AnswerAgain();
-        var length = TimeProvider.System.GetElapsedTime(killed);
+        var length = TestClock.Provider.GetElapsedTime(killed);
         await cluster.Start(silo);
         return length;
     }
@@ -81,26 +81,26 @@ public class LosingSilos
     /// <summary>Kills all and starts one; gives how long it took from either on until everything answered. Then the others come back.</summary>
     private static async Task<(TimeSpan FromKill, TimeSpan FromReturn)> LoseAll(Cluster cluster, int first, CentreWriters centres)
     {
-        var killed = TimeProvider.System.GetTimestamp();
+        var killed = TestClock.Provider.GetTimestamp();
         await cluster.Kill(0, 1, 2);
-        var returned = TimeProvider.System.GetTimestamp();
+        var returned = TestClock.Provider.GetTimestamp();
         await Task.WhenAll(cluster.Start(first), centres.AnswerAgain());
-        var lengths = (TimeProvider.System.GetElapsedTime(killed), TimeProvider.System.GetElapsedTime(returned));
+        var lengths = (TestClock.Provider.GetElapsedTime(killed), TestClock.Provider.GetElapsedTime(returned));
         await Task.WhenAll(cluster.Start((first + 1) % 3), cluster.Start((first + 2) % 3));
         return lengths;
     }
 
     private static async Task<TimeSpan> Until(Func<Task<bool>> holds)
     {
-        var began = TimeProvider.System.GetTimestamp();
+        var began = TestClock.Provider.GetTimestamp();
         while (!await holds())
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < patience, "it takes too long");
+            Assert.True(TestClock.Provider.GetElapsedTime(began) < patience, "it takes too long");
 
             // Nothing says when it holds.
             await Task.Delay(100);
         }
 
-        return TimeProvider.System.GetElapsedTime(began);
+        return TestClock.Provider.GetElapsedTime(began);
     }
 }

@@ -18,7 +18,7 @@ public class ReadingWhatWasJustPublished
     [PostgresFact]
     public async Task shows_it_on_every_gateway_once_the_request_has_returned()
     {
-        var each = Trials.AreLong ? 300 : 8;
+        var each = Trials.Size(8, 50, 300);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
         // 503 as long as a busy silo does not respond in time

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Cluster;
 [Collection("cluster")]
 public class RestartingAll
 {
-    private static readonly int rounds = Trials.AreLong ? 5 : 1;
+    private static readonly int rounds = Trials.Size(1, 1, 5);
 
     [PostgresFact]
     public async Task fails_no_request_of_clients_that_try_again_once()

@@ -12,7 +12,7 @@ public class StarvingForProcessor
     [PostgresFact]
     public async Task has_no_silo_taken_for_dead()
     {
-        var length = TimeSpan.FromSeconds(Trials.AreLong ? 60 : 10);
+        var length = TimeSpan.FromSeconds(Trials.Size(10, 20, 60));
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 1);
         await cluster.StartAll();
         await using var load = await MixedLoad.On(cluster);

@@ -41,6 +41,7 @@ public class UpgradingOneByOne
         }
 
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
+        cluster.Clock = Server.OnRealClock; // the previous release has no other
         cluster.Program = PreviousProgram(previous);
         await cluster.StartAll();
         await using var load = await BalancedLoad.On(cluster, "upgrading");

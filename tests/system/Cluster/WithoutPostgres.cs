@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Cluster;
 [Collection("cluster")]
 public class WithoutPostgres
 {
-    private static readonly TimeSpan outage = TimeSpan.FromSeconds(Trials.AreLong ? 60 : 10);
+    private static readonly TimeSpan outage = TimeSpan.FromSeconds(Trials.Size(10, 20, 60));
 
     [PostgresFact]
     public async Task reads_of_hot_pages_go_on_writes_are_refused_and_all_heals_by_itself()

@@ -16,8 +16,8 @@ namespace NetworkBackend.Tests.Faults;
 public class Overloading
 {
     private const int Never = 60;
-    private static readonly TimeSpan storm = TimeSpan.FromSeconds(Trials.AreLong ? 30 : 4);
-    private static readonly TimeSpan calm = TimeSpan.FromSeconds(Trials.AreLong ? 5 : 2);
+    private static readonly TimeSpan storm = TimeSpan.FromSeconds(Trials.Size(4, 10, 30));
+    private static readonly TimeSpan calm = TimeSpan.FromSeconds(Trials.Size(2, 3, 5));
 
     [Theory, OnDatabases]
     public async Task is_answered_quickly_and_soon_forgotten(DatabaseKind kind)

@@ -61,7 +61,7 @@ public class CrowdingIn
     [Fact]
     public async Task leaves_half_of_the_room_to_others_than_one_address()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TimeProvider.System);
+        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1), other = new(null, 2, 2);
         var taken = await Enter(crowd, one, 4, reads: false);
         Assert.DoesNotContain(null, taken);
@@ -80,7 +80,7 @@ public class CrowdingIn
     [Fact]
     public async Task leaves_room_to_who_writes_however_many_read()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TimeProvider.System);
+        using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1);
         var taken = await Enter(crowd, one, 3, reads: true);
         Assert.Null(await crowd.Enter(one, reads: true, CancellationToken.None));
@@ -100,7 +100,7 @@ public class CrowdingIn
     [Fact]
     public async Task comes_out_even()
     {
-        using RequestLimiter crowd = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TimeProvider.System);
+        using RequestLimiter crowd = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TestClock.Provider);
         int[] inside = [0, 0], most = [0, 0];
         await Task.WhenAll(Enumerable.Range(0, 64).Select(caller => Task.Run(async () =>
         {

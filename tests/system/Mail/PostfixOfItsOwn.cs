@@ -114,7 +114,7 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
         await Write("mailboxes", string.Concat(mailboxes.Select(it => $"{it}@example.org {it}/\n")));
         await Write("recipients", "gmial.example 450 4.1.2 Domain not found\n");
         using var key = RSA.Create(2048);
-        var now = TimeProvider.System.GetUtcNow();
+        var now = TestClock.Real.GetUtcNow();
         CertificateRequest request = new("CN=debian", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
         using var certificate = request.CreateSelfSigned(now, now.AddDays(1));
         await Write("certificate.pem", certificate.ExportCertificatePem());

@@ -71,7 +71,7 @@ public class SendingThroughPostfix
     private static async Task<string> Open(HttpClient by)
     {
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(by, "kbt")).StatusCode);
-        var starts = TimeProvider.System.GetUtcNow().AddDays(30);
+        var starts = TestClock.Now.AddDays(30);
         using var made = await by.PostAsJsonAsync(
             "/v1/activities", new { owner = "kbt", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
                 pools = new { physical = new { capacity = 50 } } });

@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Push;
 [Trait("Size", "long")]
 public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSources(gateway)
 {
-    private static readonly DateTimeOffset yesterday = TimeProvider.System.GetUtcNow().AddDays(-1);
+    private static readonly DateTimeOffset yesterday = TestClock.Now.AddDays(-1);
 
     [OtherFeedReadersFact]
     public async Task hears_of_an_item_elsewhere_once_and_of_its_revision_and_its_withdrawal()

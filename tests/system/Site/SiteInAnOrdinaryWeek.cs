@@ -7,7 +7,6 @@ namespace NetworkBackend.Tests.Site;
 /// <summary>The demo network on a Tuesday morning without holidays. What the site lists depends on the day, and tests run at Christmas, too.</summary>
 public sealed class SiteInAnOrdinaryWeek : SiteInABrowser
 {
-    private static readonly DateTimeOffset tuesday = new(2026, 11, 3, 8, 0, 0, TimeSpan.Zero);
-
-    protected override void Add(IServiceCollection services) => services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(tuesday)));
+    protected override void Add(IServiceCollection services) =>
+        services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(TestClock.OrdinaryDay)));
 }

@@ -38,7 +38,7 @@ public sealed class AnsweringByTls : IDisposable
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
         Assert.Equal("https", server.Address.Scheme);
         using var client = Trusting(server, []);
 
@@ -63,7 +63,7 @@ public sealed class AnsweringByTls : IDisposable
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
         ConcurrentQueue<string> shown = [];
         using var client = Trusting(server, shown);
         await client.GetAsync("/v1/centres");
@@ -87,7 +87,8 @@ public sealed class AnsweringByTls : IDisposable
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--tls-certificate", Certificate, "--tls-key", Key, "--drain-delay-seconds", "300");
+        await using var server = await Server.On(
+            database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key, "--drain-delay-seconds", "300");
         ConcurrentQueue<string> connections = [];
         using var client = Trusting(server, connections, TimeSpan.FromHours(1));
         client.DefaultRequestVersion = HttpVersion.Version20;
@@ -109,10 +110,10 @@ public sealed class AnsweringByTls : IDisposable
     [InlineData(-1, "The certificate has expired at ")]
     public async Task warns_of_a_certificate_that_is_not_renewed(int hours, string sentence)
     {
-        File.WriteAllText(Certificate, Issued(key, TimeProvider.System.GetUtcNow().AddHours(hours)));
+        File.WriteAllText(Certificate, Issued(key, TestClock.Real.GetUtcNow().AddHours(hours)));
         File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
 
         await Waiting.Until(() => server.Errors.Contains(sentence, StringComparison.Ordinal));
     }
@@ -176,7 +177,7 @@ public sealed class AnsweringByTls : IDisposable
         using var own = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         CertificateRequest request = new($"CN={name}", own, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
-        var now = TimeProvider.System.GetUtcNow();
+        var now = TestClock.Real.GetUtcNow();
         if (by is null)
         {
             return request.CreateSelfSigned(now.AddDays(-2), now.AddDays(2));

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Headers;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
@@ -13,6 +14,8 @@ internal sealed class Server : IServed, IAsyncDisposable
 {
     /// <summary>Tests that run the scripts in deploy do so in turn: they build into one folder.</summary>
     public const string Scripts = "the scripts";
+
+    private const string ClockShift = "NETWORK_CLOCK_SHIFT";
 
     // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that another process or a thread has got by
     // then, which began at another time, is left alone.
@@ -31,6 +34,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     private readonly Process _guard;
     private readonly ConcurrentQueue<string> _output = new();
     private readonly ConcurrentQueue<string> _errors = new();
+    private readonly ServerWarnings _warnings = ServerWarnings.Current;
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private HttpClient? _client;
     private HttpClient? _operator;
@@ -40,7 +44,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     {
         _process = Process.Start(start)!;
         _process.OutputDataReceived += (_, line) => Take(line.Data);
-        _process.ErrorDataReceived += (_, line) => Add(_errors, line.Data);
+        _process.ErrorDataReceived += (_, line) => TakeError(line.Data);
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
 
@@ -50,6 +54,9 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// <summary>The program that was built with these tests.</summary>
     public static string Program { get; } =
         Path.Combine(AppContext.BaseDirectory.Replace("/tests/system/bin/", "/api/bin/", StringComparison.Ordinal), "NetworkBackend.Api.dll");
+
+    /// <summary>The environment of a server that must agree with other programs on the time. All others go by <see cref="TestClock"/>.</summary>
+    public static IReadOnlyDictionary<string, string> OnRealClock { get; } = new Dictionary<string, string> { [ClockShift] = "" };
 
     /// <summary>Where it answers.</summary>
     public Uri Address => new(Line("Answers on"));
@@ -83,6 +90,10 @@ internal sealed class Server : IServed, IAsyncDisposable
     public bool HasExited => _process.HasExited;
 
     public int Id => _process.Id;
+
+    /// <summary>The environment of a server whose clock starts at an instant.</summary>
+    public static IReadOnlyDictionary<string, string> StartingAt(DateTimeOffset instant) =>
+        new Dictionary<string, string> { ["NETWORK_CLOCK_STARTS"] = $"{instant:O}" };
 
     /// <summary>Starts it on a database and waits until it answers.</summary>
     public static Task<Server> On(FreshDatabase database, params string[] switches) => On(database, new Dictionary<string, string>(), switches);
@@ -254,25 +265,41 @@ internal sealed class Server : IServed, IAsyncDisposable
             start.Environment[name] = value;
         }
 
+        // Release builds have only the system's clock, and refuse the variable.
+        if (start.ArgumentList.Contains(Program) || environment?.ContainsKey("BUILT_PROGRAM") == true)
+        {
+            start.Environment.TryAdd(ClockShift, $"{TestClock.Shift:c}");
+        }
+        else
+        {
+            start.Environment.Remove(ClockShift);
+        }
+
         // It lives too short to gain from being watched for what to optimise.
         start.Environment["DOTNET_TieredPGO"] = "0";
         return new(start);
     }
 
-    private static void Add(ConcurrentQueue<string> lines, string? line)
+    private void TakeError(string? line)
     {
         if (line is not null)
         {
-            lines.Enqueue(line);
+            _errors.Enqueue(line);
+            _warnings.Add(line);
         }
     }
 
     private void Take(string? line)
     {
-        Add(_output, line);
+        if (line is null)
+        {
+            return;
+        }
+
+        _output.Enqueue(line);
 
         // The last line of what the start says.
-        if (line is not null && (line.StartsWith("Demo network", StringComparison.Ordinal) || line.StartsWith("Gateway to", StringComparison.Ordinal)))
+        if (line.StartsWith("Demo network", StringComparison.Ordinal) || line.StartsWith("Gateway to", StringComparison.Ordinal))
         {
             _started.TrySetResult();
         }

@@ -9,32 +9,30 @@ namespace NetworkBackend.Tests.Start;
 public class StartingAfterADeadline
 {
     [Theory, OnDatabases]
-    public Task keeps_to_where_it_was_moved_right_before_the_process_was_killed(DatabaseKind kind) => Soon.Run(5, async soon =>
+    public async Task keeps_to_where_it_was_moved_right_before_the_process_was_killed(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
+        var due = TestClock.Now.AddHours(1);
         Uri later, sooner;
         await using (var first = await Server.On(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
-            sooner = await Opened(first.Operator, TimeProvider.System.GetUtcNow().AddDays(1));
-            later = await Opened(first.Operator, soon.At);
-            await Move(first.Operator, later, soon.At.AddDays(1));
-            await Move(first.Operator, sooner, soon.At);
+            sooner = await Opened(first.Operator, TestClock.Now.AddDays(1));
+            later = await Opened(first.Operator, due);
+            await Move(first.Operator, later, due.AddDays(1));
+            await Move(first.Operator, sooner, due);
             await first.Kill();
         }
 
-        // Nothing may run when its time comes.
-        soon.Prepared();
-        await soon.Comes();
         for (var start = 0; start < 2; start++)
         {
-            await using var next = await Server.On(database);
+            await using var next = await Server.On(database, Server.StartingAt(due.AddMinutes(start)));
             Assert.Equal(("open", "closed"), (await State(next.Client, later), await State(next.Client, sooner)));
             using var changes = JsonDocument.Parse(await next.Client.GetStringAsync("/v1/changes?types=consultation.closed"));
             Assert.Equal(1, changes.RootElement.GetProperty("items").GetArrayLength());
             await next.Kill();
         }
-    });
+    }
 
     private static async Task<Uri> Opened(HttpClient by, DateTimeOffset deadline)
     {

@@ -17,7 +17,7 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
     {
         if (kind == DatabaseKind.Postgres && Environment.GetEnvironmentVariable("NETWORK_TEST_POSTGRES") is not null)
         {
-            Console.WriteLine("left out: a full disk needs a PostgreSQL server on this machine");
+            Trials.Note("a full disk: left out, it needs a PostgreSQL server on this machine");
             return null;
         }
 
@@ -28,7 +28,7 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
             return new(kind, folder);
         }
 
-        Console.WriteLine("left out: a full disk needs the right to mount one");
+        Trials.Note("a full disk: left out, it needs the right to mount one");
         Directory.Delete(folder);
         return null;
     }

@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class RandomHistories
 {
     private const int Steps = 120;
-    private static readonly int stories = Trials.AreLong ? 300 : 60;
+    private static readonly int stories = Trials.Size(60, 100, 300);
 
     [Fact]
     public void leave_no_signature_on_what_was_not_read_and_lose_no_edit()

@@ -85,7 +85,7 @@ public class FollowingAFeed
     [Fact]
     public async Task stops_when_nobody_reads()
     {
-        FeedCopy idle = new(FeedId.Joint, grain, new GatewayOptions { FeedIdleMinutes = 0 }, TimeProvider.System, NullLogger<FeedCopy>.Instance);
+        FeedCopy idle = new(FeedId.Joint, grain, new GatewayOptions { FeedIdleMinutes = 0 }, TestClock.Provider, NullLogger<FeedCopy>.Instance);
         await idle.Follow(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1));
         Assert.Null(idle.Live);
         Assert.True(grain.IsLeft);
@@ -176,6 +176,6 @@ public class FollowingAFeed
     {
         public TimeSpan Skipped { get; set; }
 
-        public override long GetTimestamp() => System.GetTimestamp() + (long)(Skipped.TotalSeconds * TimestampFrequency);
+        public override long GetTimestamp() => TestClock.Real.GetTimestamp() + (long)(Skipped.TotalSeconds * TimestampFrequency);
     }
 }

@@ -66,7 +66,7 @@ public class SpendingTokens
     }
 
     [Fact]
-    public void has_none_where_there_is_no_limit() => Assert.Null(TokenBuckets.Of("read", 0, TimeProvider.System));
+    public void has_none_where_there_is_no_limit() => Assert.Null(TokenBuckets.Of("read", 0, TestClock.Provider));
 
     /// <summary>Nothing comes back by itself.</summary>
     private static TokenBuckets Of(int perMinute) => TokenBuckets.Of("read", perMinute, new Idle())!;

@@ -57,7 +57,7 @@ internal sealed class SeatsGrain(HeldStore store, KeptSnapshot? snapshots = null
     public const string Stream = "seats/s:1";
 
     public Journal<Seats, SeatEvent> Journal { get; } =
-        new(stream, store, new SeatsConcept(form), snapshots ?? new(), new(TimeProvider.System, NullLoggerFactory.Instance, diagnostics));
+        new(stream, store, new SeatsConcept(form), snapshots ?? new(), new(TestClock.Provider, NullLoggerFactory.Instance, diagnostics));
 
     public Task<Outcome<Versioned<Seats>>> Take(string who, string? command = null, long? expected = null, string fingerprint = "") => HeldStore.Turn(
         () => Journal.Record(new(Caller.System, command ?? $"take-{who}", fingerprint, expected), it => it.Take(who), AppendExtras.None,

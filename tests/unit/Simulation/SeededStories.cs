@@ -6,15 +6,15 @@ namespace NetworkBackend.Tests.Simulation;
 /// <summary>Random stories with faults keep every promise while the faults last, and come to rest when they stop.</summary>
 public class SeededStories(ITestOutputHelper output)
 {
-    private static readonly int seeds = int.TryParse(Environment.GetEnvironmentVariable("NETWORK_SIMULATION_SEEDS"), out var it) ? it : Trials.AreLong ? 2000
-        : 200;
+    private static readonly int seeds =
+        int.TryParse(Environment.GetEnvironmentVariable("NETWORK_SIMULATION_SEEDS"), out var it) ? it : Trials.Size(200, 400, 2000);
 
     [Fact]
     public void keep_every_promise()
     {
-        var started = TimeProvider.System.GetTimestamp();
+        var started = TestClock.Provider.GetTimestamp();
         var trials = Enumerable.Range(1, seeds).AsParallel().Select(it => Trial.Run(it)).ToArray();
-        var took = TimeProvider.System.GetElapsedTime(started);
+        var took = TestClock.Provider.GetElapsedTime(started);
         output.WriteLine(
             $"{trials.Length} seeds, {trials.Sum(it => (long)it.Commits)} commits, {trials.Sum(it => (long)it.Turns)} turns in {took.TotalSeconds:0.0} s; "
             + $"no violation bounds its probability per seed below {3.0 / trials.Length:0.#####} (3/N, 95 %)");

@@ -53,7 +53,7 @@ public partial class ReadingHostileFeeds
     {
         Random random = new(seed);
         byte[][] feeds = [GivenFeeds.FetchRss("rom-agder"), GivenFeeds.FetchRss("bikuben"), Encoding.UTF8.GetBytes(atom), Encoding.UTF8.GetBytes(json)];
-        for (var i = 0; i < (Trials.AreLong ? 20_000 : 600); i++)
+        for (var i = 0; i < Trials.Size(600, 3_000, 20_000); i++)
         {
             CheckOutcome(GivenFeeds.Read(
                 Mutated(feeds[random.Next(feeds.Length)], feeds[random.Next(feeds.Length)], random),
@@ -69,7 +69,7 @@ public partial class ReadingHostileFeeds
     public void takes_no_longer_for_each_byte_of_a_long_feed(string piece)
     {
         // Work that grew with the square of the length would take minutes at the full size.
-        var repeated = string.Concat(Enumerable.Repeat(piece, Trials.AreLong ? 200_000 : 4_000));
+        var repeated = string.Concat(Enumerable.Repeat(piece, Trials.Size(4_000, 30_000, 200_000)));
         var read = GivenFeeds.Read(GivenFeeds.Rss(GivenFeeds.Item("x", repeated)));
         Assert.Equal(SourceFormat.Rss, read.Format);
         FeedCleaner.Clean(read, "Bikuben", "nb");

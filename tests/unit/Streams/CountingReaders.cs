@@ -39,16 +39,16 @@ public class CountingReaders
         var readers = Of(new() { ReadsPerMinute = 2 * RequestCosts.Page });
         var (one, other) = (From("192.0.2.1"), From("192.0.2.2"));
         using CancellationTokenSource over = new();
-        await readers.MayLookUp(one, TimeProvider.System, over.Token);
-        await readers.MayLookUp(one, TimeProvider.System, over.Token);
-        var third = readers.MayLookUp(one, TimeProvider.System, over.Token);
-        Assert.True(readers.MayLookUp(other, TimeProvider.System, over.Token).IsCompletedSuccessfully);
+        await readers.MayLookUp(one, TestClock.Provider, over.Token);
+        await readers.MayLookUp(one, TestClock.Provider, over.Token);
+        var third = readers.MayLookUp(one, TestClock.Provider, over.Token);
+        Assert.True(readers.MayLookUp(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
         Assert.False(third.IsCompleted);
         await over.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => third);
     }
 
-    private static StreamLimiter Of(GatewayOptions options) => new(options, new(options, TimeProvider.System));
+    private static StreamLimiter Of(GatewayOptions options) => new(options, new(options, TestClock.Provider));
 
     private DefaultHttpContext From(string address) => new() { RequestServices = _services, Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
 }

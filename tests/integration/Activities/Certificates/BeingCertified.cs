@@ -15,9 +15,9 @@ public class BeingCertified
     [Theory, OnDatabases]
     public async Task is_for_who_was_there_alone_and_for_organisers_until_it_is_forgotten(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
         Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
@@ -49,9 +49,9 @@ public class BeingCertified
     [Theory, OnDatabases]
     public async Task says_on_how_many_days_somebody_was_there_if_these_are_enough(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo, Conference with { Time = new(new(Starts, null), new(Ends.AddDays(3), null), null), CertificateAfter = 3 });
         var person = silo.Grains.Person(Person(1).Person!.Value);
         Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
@@ -73,9 +73,9 @@ public class BeingCertified
     [Theory, OnDatabases]
     public async Task ends_when_the_person_is_erased(DatabaseKind kind)
     {
-        await using var database = await Databases.Fresh(kind);
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile, clock.Set);
+        await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
         Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);

@@ -30,7 +30,7 @@ internal static partial class FeedRules
             foreach (var time in part.Elements(Atom + "updated").Concat(part.Elements(Atom + "published")))
             {
                 Check(Rfc3339().IsMatch(time.Value) && DateTimeOffset.Parse(time.Value, CultureInfo.InvariantCulture) is var at && at > plausible
-                    && at < TimeProvider.System.GetUtcNow().AddDays(1), "ImplausibleDate");
+                    && at < TestClock.Now.AddDays(1), "ImplausibleDate");
             }
 
             Check(part.Elements(Atom + "link").All(it => Uri.TryCreate((string?)it.Attribute("href"), UriKind.Absolute, out _)), "InvalidFullLink");
@@ -114,7 +114,7 @@ internal static partial class FeedRules
         {
             Check(Rfc822().IsMatch(time.Value), "ProblematicalRFC822Date");
             Check(DateTimeOffset.TryParseExact(time.Value, "ddd, dd MMM yyyy HH:mm:ss zzz", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at)
-                && at > plausible && at < TimeProvider.System.GetUtcNow().AddDays(1), "ImplausibleDate");
+                && at > plausible && at < TestClock.Now.AddDays(1), "ImplausibleDate");
         }
 
         return broken;

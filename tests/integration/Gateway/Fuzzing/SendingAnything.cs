@@ -22,7 +22,7 @@ public class SendingAnything
 
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
 
-    private static int Number => Trials.AreLong ? 100_000 : 600;
+    private static int Number => Trials.Size(600, 10_000, 100_000);
 
     [Theory, OnDatabases]
     public async Task is_answered_with_sense(DatabaseKind kind)

@@ -14,7 +14,7 @@ public class DemandingALevelOfSignIn
         using HttpClient http = new(new SocketsHttpHandler { UseProxy = false });
         Issuer known = new() { Name = "staff", Address = issuer.Address, About = IssuerKind.Persons, Audience = Audience,
             Acr = levels.Length == 0 ? null : [.. levels] };
-        using TokenReader reader = new([known], http, TimeProvider.System, NullLoggerFactory.Instance);
+        using TokenReader reader = new([known], http, TestClock.Provider, NullLoggerFactory.Instance);
         var (presented, problem) = await reader.Read(issuer.Token(claims), CancellationToken.None);
         return (presented, problem?.Challenge);
     }

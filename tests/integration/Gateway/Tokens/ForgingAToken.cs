@@ -13,7 +13,7 @@ public class ForgingAToken(RunningGateway gateway)
     private const string Audience = "https://network.example";
     private const string Subject = "somebody";
 
-    private static long In(int seconds) => TimeProvider.System.GetUtcNow().AddSeconds(seconds).ToUnixTimeSeconds();
+    private static long In(int seconds) => TestClock.Now.AddSeconds(seconds).ToUnixTimeSeconds();
 
     private async Task Holds(string token) => (await gateway.Public.With(token).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
 

@@ -167,7 +167,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (person, invited) = await Invited(centre, "editor");
         (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
         await gateway.Services.GetRequiredService<IEventStore>().Write(
-            [Statement.Of($"UPDATE identity SET identity = {PlainHash(subject)} WHERE person = {person}")], TimeProvider.System.GetUtcNow(),
+            [Statement.Of($"UPDATE identity SET identity = {PlainHash(subject)} WHERE person = {person}")], TestClock.Now,
             CancellationToken.None);
         (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
 

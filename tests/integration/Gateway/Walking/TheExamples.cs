@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Callers;
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
@@ -44,13 +45,7 @@ public class TheExamples
     /// <summary>A gateway on which it is a Monday morning, so that the same doors are open whenever this runs.</summary>
     private sealed class AnotherDay : RunningGateway
     {
-        protected override void Add(IServiceCollection services) => services.Replace(ServiceDescriptor.Singleton<TimeProvider>(new Clock()));
-
-        private sealed class Clock : TimeProvider
-        {
-            private readonly TimeSpan behind = System.GetUtcNow() - new DateTimeOffset(2026, 3, 2, 9, 0, 0, TimeSpan.Zero);
-
-            public override DateTimeOffset GetUtcNow() => System.GetUtcNow() - behind;
-        }
+        protected override void Add(IServiceCollection services) =>
+            services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero))));
     }
 }

@@ -20,7 +20,7 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     private const int Watchers = 12;
     private const int Steps = 100;
 
-    private static readonly int trials = Trials.AreLong ? 40 : 2;
+    private static readonly int trials = Trials.Size(2, 6, 40);
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
@@ -44,8 +44,8 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
 
     private static async Task<Trial> Try(DatabaseKind kind, int seed)
     {
-        await using var database = await Databases.Fresh(kind);
-        await using var silo = await SiloHost.Start(database, SiloHost.DemoFile);
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
         Book book = new(seed);
         await Act(silo, book);
         await Settle(silo);

@@ -129,7 +129,7 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     private Task<Act> Schedule(UpdateId id, IUpdateGrain update)
     {
         // Soon enough for the history to see it come.
-        var at = TimeProvider.System.GetUtcNow().AddMilliseconds(50 + _random.Next(500));
+        var at = TestClock.Now.AddMilliseconds(50 + _random.Next(500));
         return Send(id, new Scheduling(at), null, command => update.Schedule(command, new(at, null), none));
     }
 

@@ -123,7 +123,7 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task hears_until_when_it_is_to_stay_away()
     {
-        _server.Answers("/f", $"503 Busy\nRetry-After: {TimeProvider.System.GetUtcNow().AddHours(2):R}");
+        _server.Answers("/f", $"503 Busy\nRetry-After: {TestClock.Now.AddHours(2):R}");
         Assert.InRange(Assert.IsType<FetchResult.Failed>(await Fetch("/f")).RetryAfter!.Value, TimeSpan.FromMinutes(110), TimeSpan.FromMinutes(121));
     }
 
@@ -187,7 +187,7 @@ public sealed class FetchingASource : IAsyncDisposable
                 Task.FromResult<IPAddress[]>(
                 Interlocked.Increment(ref asked) == 1 ? [IPAddress.Parse("127.0.0.1"), IPAddress.Parse("10.0.0.1")] : [IPAddress.Parse("1.1.1.1")]),
         };
-        using SourceFetcher fetcher = new(options, connections, new(TimeProvider.System), TimeProvider.System);
+        using SourceFetcher fetcher = new(options, connections, new(TestClock.Provider), TestClock.Provider);
         var result = await fetcher.Fetch(new(new($"http://rebinding.example:{_server.Port}/f"), null, null, "*/*"), CancellationToken.None);
         Assert.Equal(FetchFailure.NotPublic, Assert.IsType<FetchResult.Failed>(result).Failure);
         Assert.Equal(1, asked);
@@ -202,9 +202,9 @@ public sealed class FetchingASource : IAsyncDisposable
             await Task.Delay(30, cancellation); // so that requests meet
             await stream.WriteAsync("HTTP/1.1 304 Not Modified\r\nConnection: close\r\n\r\n"u8.ToArray(), cancellation);
         });
-        HostLimiter gate = new(TimeProvider.System);
+        HostLimiter gate = new(TestClock.Provider);
         OutboundOptions options = new() { AllowLoopback = true };
-        using SourceFetcher fetcher = new(options, new(options) { Open = OnThisMachine.Open }, gate, TimeProvider.System);
+        using SourceFetcher fetcher = new(options, new(options) { Open = OnThisMachine.Open }, gate, TestClock.Provider);
         await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => fetcher.Fetch(new(_server.At("/f"), null, null, "*/*"), CancellationToken.None)));
         Assert.Equal(8, _server.Requests.Count);
         Assert.InRange(_server.MostAtOnce, 1, 2);
@@ -232,7 +232,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     private static SourceFetcher Fetcher(OutboundOptions options) =>
-        new(options, new(options) { Open = OnThisMachine.Open }, new(TimeProvider.System), TimeProvider.System);
+        new(options, new(options) { Open = OnThisMachine.Open }, new(TestClock.Provider), TestClock.Provider);
 
     private Task<FetchResult> Fetch(string path, Func<FetchRequest, FetchRequest>? with = null) => Fetch(_server, path, with);
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using NetworkBackend.Api.Http.Addresses;
 using NetworkBackend.Tests.Gateway.Running;
 
@@ -10,6 +11,8 @@ internal sealed record DescribedOperation(string Method, string Path, JsonElemen
 {
     public string Name => Operation.GetProperty("operationId").GetString()!;
 
+    public string[] Segments { get; } = Path.Split('/');
+
     public override string ToString() => Name;
 }
 
@@ -19,6 +22,7 @@ internal sealed record Sent(string Method, string Address, byte[]? Body, string?
 /// <summary>The API's description, held against everything that the tests ask and are answered.</summary>
 internal sealed class Description
 {
+    private static readonly ConcurrentDictionary<string, Regex> templates = [];
     private readonly Schema schema;
     private readonly ConcurrentDictionary<string, Sent> succeeded = new(StringComparer.Ordinal);
 
@@ -148,7 +152,7 @@ internal sealed class Description
     {
         var path = sent.Address.Split('?')[0].Split('/');
         var method = sent.Method == "HEAD" ? "GET" : sent.Method;
-        return Operations.Where(it => it.Method == method && Matches(it.Path.Split('/'), path)).MinBy(it => it.Path.Count(c => c == '{'));
+        return Operations.Where(it => it.Method == method && Matches(it.Segments, path)).MinBy(it => it.Path.Count(c => c == '{'));
     }
 
     private static bool Matches(string[] template, string[] path) =>
@@ -156,9 +160,10 @@ internal sealed class Description
             && template.Zip(path).All(it => it.First == it.Second || (it.First.Contains('{', StringComparison.Ordinal) && Fits(it.First, it.Second)));
 
     /// <summary>True where each word in braces stands for something, and the rest for itself.</summary>
-    private static bool Fits(string template, string segment) =>
-        System.Text.RegularExpressions.Regex.IsMatch(
-            segment, $"^{string.Join(".+", template.Split('{', '}').Select((part, i) => i % 2 == 0 ? System.Text.RegularExpressions.Regex.Escape(part) : "").Where((_, i) => i % 2 == 0))}$");
+    private static bool Fits(string template, string segment) => templates.GetOrAdd(template, Pattern).IsMatch(segment);
+
+    private static Regex Pattern(string template) =>
+        new($"^{string.Join(".+", template.Split('{', '}').Where((_, i) => i % 2 == 0).Select(Regex.Escape))}$");
 
     private bool IsOurs(string field) => Document.GetProperty("components").GetProperty("headers").EnumerateObject().Any(it => it.NameEquals(field));
 

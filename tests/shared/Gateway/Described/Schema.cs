@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -10,6 +11,10 @@ namespace NetworkBackend.Tests.Gateway.Described;
 /// </summary>
 internal sealed class Schema(JsonElement document)
 {
+    // Every request of every test is checked, and the framework keeps only 15 regular expressions.
+    private static readonly ConcurrentDictionary<string, Regex> patterns = [];
+    private readonly ConcurrentDictionary<string, JsonElement> references = [];
+
     /// <summary>Everything that is wrong with the value, by path.</summary>
     public IEnumerable<string> Errors(JsonElement value, JsonElement schema, string path = "$") =>
         schema.EnumerateObject().SelectMany(rule => Errors(value, schema, rule, path));
@@ -17,7 +22,7 @@ internal sealed class Schema(JsonElement document)
     /// <summary>What a reference within the document refers to.</summary>
     public JsonElement Resolve(JsonElement it) =>
         it.TryGetProperty("$ref", out var reference)
-            ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
+            ? references.GetOrAdd(reference.GetString()!, path => path[2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part)))
             : it;
 
     private IEnumerable<string> Errors(JsonElement value, JsonElement schema, JsonProperty rule, string path) => rule.Name switch
@@ -26,7 +31,7 @@ internal sealed class Schema(JsonElement document)
         "type" => Types(rule.Value).Any(type => Is(value, type)) ? [] : [$"{path} is {value.ValueKind}, not {rule.Value}"],
         "enum" => rule.Value.EnumerateArray().Any(it => JsonElement.DeepEquals(it, value)) ? [] : [$"{path} is {value}, none of {rule.Value}"],
         "oneOf" => rule.Value.EnumerateArray().Count(it => !Errors(value, it, path).Any()) == 1 ? [] : [$"{path} fits not exactly one of {rule.Value}"],
-        "pattern" => OfText(value, text => Regex.IsMatch(text, rule.Value.GetString()!), $"{path} does not match {rule.Value}"),
+        "pattern" => OfText(value, patterns.GetOrAdd(rule.Value.GetString()!, it => new(it)).IsMatch, $"{path} does not match {rule.Value}"),
         "minLength" => OfText(value, text => text.Length >= rule.Value.GetInt32(), $"{path} is shorter than {rule.Value}"),
         "maxLength" => OfText(value, text => text.Length <= rule.Value.GetInt32(), $"{path} is longer than {rule.Value}"),
         "format" => OfFormat(value, rule.Value.GetString()!, path),

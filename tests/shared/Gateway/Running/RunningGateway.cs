@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Start.Options;
@@ -12,7 +12,7 @@ using NetworkBackend.Attention;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Described;
-using NetworkBackend.Tests.Sources;
+using NetworkBackend.Tests.Silo;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -21,6 +21,8 @@ namespace NetworkBackend.Tests.Gateway.Running;
 /// <summary>The whole application on a port of its own, with an empty SQLite database. Tests share it and make what they need under ids of their own.</summary>
 public partial class RunningGateway : IAsyncLifetime
 {
+    private static readonly SemaphoreSlim describing = new(1);
+    private static JsonElement? described;
     private readonly string folder = Directory.CreateTempSubdirectory("gateway-").FullName;
     private WebApplication? app;
     private int made;
@@ -80,32 +82,51 @@ public partial class RunningGateway : IAsyncLifetime
         var builder = WebApplication.CreateSlimBuilder();
         Uri address = new($"http://127.0.0.1:{Ports.Take()}");
         builder.WebHost.UseUrls(address.AbsoluteUri);
-        builder.Logging.ClearProviders();
-        builder.AddNetworkSilo(Settings(new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile }));
+        builder.AddTestSilo(Settings(new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile }));
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
-        OnThisMachine.Stay(builder.Services);
         builder.Services.AddSingleton<IMailSender>(Post);
         Add(builder.Services);
-        app = builder.Build();
-        app.MapGateway();
-        await NetworkSilo.Prepare(app.Services, CancellationToken.None);
-        await app.StartAsync();
-        var started = await NetworkSilo.Begin(app.Services, CancellationToken.None);
-        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
-        var somebody = new Client(new(handler, disposeHandler: true) { BaseAddress = new(app.Urls.Single()) }, null);
-        Description = new((await somebody.Get("/openapi/v1.json")).Json);
-        Public = somebody.With(Description);
-        Operator = Public.With((await File.ReadAllTextAsync(started.OperatorKeyFile)).Trim());
+        var built = builder.Build();
+        built.MapGateway();
+        await built.StartOrDispose(() => Begin(built));
+        app = built;
     }
 
     public async Task DisposeAsync()
     {
-        Public.Http.Dispose();
         await Staff.DisposeAsync();
         await Machines.DisposeAsync();
-        await app!.StopAsync();
-        await app.DisposeAsync();
+        if (app is not null)
+        {
+            Public.Http.Dispose();
+            await app.StopAndDispose();
+        }
+
         Directory.Delete(folder, recursive: true);
+    }
+
+    /// <summary>The API's description. All gateways have the same one, and each would need a second to make it.</summary>
+    private static async Task<JsonElement> Describe(Client client)
+    {
+        await describing.WaitAsync();
+        try
+        {
+            return described ??= (await client.Get("/openapi/v1.json")).Json;
+        }
+        finally
+        {
+            describing.Release();
+        }
+    }
+
+    private async Task Begin(WebApplication running)
+    {
+        var started = await NetworkSilo.Begin(running.Services, CancellationToken.None);
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
+        var somebody = new Client(new(handler, disposeHandler: true) { BaseAddress = new(running.Urls.Single()) }, null);
+        Description = new(await Describe(somebody));
+        Public = somebody.With(Description);
+        Operator = Public.With((await File.ReadAllTextAsync(started.OperatorKeyFile)).Trim());
     }
 
     private async Task<string> WriteIssuers()

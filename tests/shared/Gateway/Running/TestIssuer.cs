@@ -69,7 +69,7 @@ internal sealed class TestIssuer : IAsyncDisposable
     {
         var payload = JsonSerializer.SerializeToNode(claims)!.AsObject();
         payload.TryAdd("iss", Address);
-        payload.TryAdd("exp", TimeProvider.System.GetUtcNow().AddMinutes(5).ToUnixTimeSeconds());
+        payload.TryAdd("exp", TestClock.Now.AddMinutes(5).ToUnixTimeSeconds());
         foreach (var absent in payload.Where(it => it.Value is null).Select(it => it.Key).ToArray())
         {
             payload.Remove(absent);

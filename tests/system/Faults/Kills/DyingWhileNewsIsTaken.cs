@@ -74,7 +74,7 @@ public class DyingWhileNewsIsTaken
         + Item(3, "Tur", "Vi går tur i marka hver lørdag formiddag i all slags vær."))));
 
     private static string Item(int number, string title, string text) =>
-        GivenFeeds.Item(title, text, $"<link>https://example.org/{number}</link><pubDate>{TimeProvider.System.GetUtcNow().AddDays(-number):R}</pubDate>");
+        GivenFeeds.Item(title, text, $"<link>https://example.org/{number}</link><pubDate>{TestClock.Now.AddDays(-number):R}</pubDate>");
 
     private static async Task<(string Key, string Source)> Registered(Server server, ScriptedServer elsewhere)
     {

@@ -111,7 +111,7 @@ public class DyingWhilePeopleRegister
         var by = server.Operator;
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(by, "kbt")).StatusCode);
         var editor = Text((await Post(by, "/v1/keys", new { label = "editor", organisation = "kbt", role = "editor" }, "editor")).Json, "key");
-        var starts = TimeProvider.System.GetUtcNow().AddDays(30);
+        var starts = TestClock.Now.AddDays(30);
         var activity = await Post(
             by, "/v1/activities", new { owner = "kbt", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
                 pools = new { physical = new { capacity = seats } } }, "activity");

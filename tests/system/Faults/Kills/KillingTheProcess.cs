@@ -5,11 +5,11 @@ namespace NetworkBackend.Tests.Faults.Kills;
 
 public class KillingTheProcess
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases)), Trait("Size", "smoke")]
     public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
     {
         var random = new Random(Trials.Seed + (int)kind);
-        var kills = Trials.AreLong ? 100 : 2;
+        var kills = Trials.Size(1, 15, 100);
         await using var database = await Databases.Fresh(kind);
         var server = await Server.On(database, Rounds.Switches);
         using var rounds = await Rounds.Prepare(server, "kill");

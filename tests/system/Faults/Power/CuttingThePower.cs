@@ -11,13 +11,9 @@ public class CuttingThePower
     [Theory, OnDatabases]
     public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
     {
-        var (servers, cuts) = (kind, Trials.AreLong) switch
-        {
-            (DatabaseKind.Sqlite, false) => (1, 5),
-            (_, false) => (1, 2),
-            (DatabaseKind.Sqlite, true) => (20, 50),
-            _ => (10, 20),
-        };
+        var (servers, cuts) = kind == DatabaseKind.Sqlite
+            ? Trials.Size((1, 5), (4, 30), (20, 50))
+            : Trials.Size((1, 2), (2, 15), (10, 20));
         Random random = new(Trials.Seed + (int)kind);
         var answered = 0;
         for (var i = 0; i < servers; i++)

@@ -52,7 +52,7 @@ internal sealed class PowerDisk : IAsyncDisposable
     {
         if (!Environment.IsPrivilegedProcess || needed.FirstOrDefault(it => !Path.Exists(it)) is not null)
         {
-            Trials.Note($"{sake}: left out, which needs root, loop devices, e2fsprogs and xfsprogs");
+            Trials.Note($"{sake}: left out, it needs root, loop devices, e2fsprogs and xfsprogs");
             return null;
         }
 

@@ -68,7 +68,7 @@ public class WritingLines
     public void comes_back_whatever_was_written()
     {
         Random random = new(Trials.Seed);
-        for (var trial = 0; trial < (Trials.AreLong ? 20_000 : 500); trial++)
+        for (var trial = 0; trial < Trials.Size(500, 3_000, 20_000); trial++)
         {
             var (title, place, name) = (RandomText(random), RandomText(random), RandomText(random));
             var file = CalendarFile.Of(Example.Head with { Name = name }, [Example.Entry with { Title = title, Place = "S" + place, Uid = "u" + title }]);

@@ -18,7 +18,7 @@ public sealed class LoggingACall : IDisposable
         var message = Late();
         Assert.Contains(Said, message.ToString(), StringComparison.Ordinal);
 
-        new LimitedLogger(kept, TimeProvider.System).LogWarning("Dropping expired message {Message} after {Time:g}", message, TimeSpan.FromSeconds(30));
+        new LimitedLogger(kept, TestClock.Provider).LogWarning("Dropping expired message {Message} after {Time:g}", message, TimeSpan.FromSeconds(30));
 
         Assert.Equal(["Dropping expired message String after 00:00:30"], kept.Lines);
     }
@@ -29,7 +29,7 @@ public sealed class LoggingACall : IDisposable
         TimeoutException late = new($"Response did not arrive on time in 00:00:30 for message: {Late()}. ");
         AggregateException failure = new("It failed", new InvalidOperationException("because of this", late));
 
-        new LimitedLogger(kept, TimeProvider.System).LogError(failure, "It failed");
+        new LimitedLogger(kept, TestClock.Provider).LogError(failure, "It failed");
 
         var written = Assert.Single(kept.Exceptions)!.ToString();
         Assert.DoesNotContain(Said, written, StringComparison.Ordinal);
@@ -42,7 +42,7 @@ public sealed class LoggingACall : IDisposable
     {
         InvalidOperationException failure = new("Request failed [1]");
 
-        new LimitedLogger(kept, TimeProvider.System).LogError(failure, "It failed");
+        new LimitedLogger(kept, TestClock.Provider).LogError(failure, "It failed");
 
         Assert.Same(failure, Assert.Single(kept.Exceptions));
     }

@@ -18,7 +18,7 @@ public class LoggingDuringTheStop
     public void leaves_out_only_what_the_stop_interrupts_in_orleans(string category, LogLevel option, bool isLogged)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(TestClock.Provider);
         builder.AddLogs(new StartOptions { LogLevel = option });
         using var services = builder.Services.BuildServiceProvider();
         var log = services.GetRequiredService<ILoggerFactory>().CreateLogger(category);

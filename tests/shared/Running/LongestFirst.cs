@@ -1,6 +1,6 @@
 using Xunit.Abstractions;
 
-namespace NetworkBackend.Tests;
+namespace NetworkBackend.Tests.Running;
 
 /// <summary>Begins with what takes longest, so that at the end nothing long is left to run alone.</summary>
 public sealed class LongestFirst : ITestCollectionOrderer
@@ -8,9 +8,9 @@ public sealed class LongestFirst : ITestCollectionOrderer
     /// <summary>Names of collections, and parts of the names of classes.</summary>
     private static readonly string[] inOrder =
     [
-        "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking", "TellingByTheSchedule", "SendingAnything",
-        "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.", ".Tests.Backups.", ".Tests.Moves.", ".Tests.Start.",
-        ".Tests.Silo.", ".Tests.Storage.", ".Tests.Simulation.",
+        "RunningTheBenchmarks", "InABrowser", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking",
+        "TellingByTheSchedule", "SendingAnything", "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.",
+        ".Tests.Backups.", ".Tests.Moves.", ".Tests.Start.", ".Tests.Silo.", ".Tests.Storage.", ".Tests.Simulation.",
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>

@@ -1,0 +1,67 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Persons;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.Activities.Example;
+
+namespace NetworkBackend.Tests.Requests;
+
+/// <summary>A colleague leaves one centre and begins at another, whose leader can make a key in her name.</summary>
+public class MovingToAnotherCentre
+{
+    private static readonly PersonId eva = new("per-moving0000");
+
+    [Theory, OnDatabases]
+    public async Task erases_what_she_typed_at_the_first_and_nothing_else(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
+        await Employ(silo);
+        await Type(silo, Sagatun, "Fjellvettreglene");
+        await Type(silo, Kbt, "Sjøvettreglene");
+
+        await Leave(silo);
+
+        Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
+        Assert.Equal(["unsaved_text"], await EveryTable.With(silo.Get<IDatabase>(), "Sjøvettreglene"));
+    }
+
+    [Theory, OnDatabases]
+    public async Task leaves_texts_and_keys_of_the_first_out_of_her_export(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
+        await Employ(silo);
+        var key = silo.Grains.ApiKey(new("key-moving0000"));
+        Assert.True((await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default)).Succeeded);
+        await Leave(silo);
+        await Type(silo, Sagatun, "Fjellvettreglene"); // as an earlier release left it
+        await Type(silo, Kbt, "Sjøvettreglene");
+
+        var own = (await silo.Grains.Person(eva).Export(At(Kbt), long.MaxValue, 10, default)).Value!;
+        var whole = (await silo.Grains.Person(eva).Export(Caller.System, long.MaxValue, 10, default)).Value!;
+
+        Assert.Equal(("Sjøvettreglene", 0), (Assert.Single(own.Unsaved).Title, own.Keys.Length));
+        Assert.Equal((2, 1), (whole.Unsaved.Length, whole.Keys.Length));
+    }
+
+    private static async Task Employ(SiloHost silo)
+    {
+        var person = silo.Grains.Person(eva);
+        Assert.True((await person.Register(ByOperator("register"), new("Eva", null), default)).Succeeded);
+        Assert.True((await person.Grant(ByOperator("first"), Sagatun, Role.Editor, default)).Succeeded);
+        Assert.True((await person.Grant(ByOperator("second"), Kbt, Role.Editor, default)).Succeeded);
+    }
+
+    private static async Task Leave(SiloHost silo) =>
+        Assert.True((await silo.Grains.Person(eva).Revoke(ByOperator("leave"), Sagatun, default)).Succeeded);
+
+    private static async Task Type(SiloHost silo, OrganisationId centre, string text) => Assert.True(await silo.Grains.UnsavedTexts.Keep(
+        At(centre), centre, new(new("/form", "1"), $"/desk/{centre}", text, 1, default, [new("tekst", [text], null)]), null, default));
+
+    private static Caller At(OrganisationId centre) => new(eva, centre, Role.Editor, [], null);
+
+    private static Command ByOperator(string id) => new(Caller.System, id, "");
+}

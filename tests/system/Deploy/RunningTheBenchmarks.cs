@@ -1,0 +1,71 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Deploy;
+
+/// <summary>Benchmarks run seldom, so a change can break them unnoticed. No figure is asserted.</summary>
+public partial class RunningTheBenchmarks
+{
+    private static readonly TimeSpan patience = TimeSpan.FromMinutes(15);
+
+    /// <summary>For each mode, the beginning of the last row that it prints.</summary>
+    private static readonly Dictionary<string, string> lastRows = new()
+    {
+        ["--appends"] = "append to a stream of 100,000 events",
+        ["--start"] = "first response of a new server, postgres",
+        ["--posts"] = "one caller publishes an update, postgres",
+        ["--registrations"] = "260 register in the first 0 s, none lost, in the order of arrival, postgres",
+        ["--pages"] = "memory of the server after this",
+        ["--deep"] = "activating a grain with 200 events, postgres",
+        ["--responses"] = "submission of it as Docx, postgres",
+        ["--offerings"] = "week of one town among 40 offerings, PostgreSQL",
+        ["--files"] = "backup with 2 reports of 0 MB, postgres",
+        ["--search"] = "65 queries among 100 documents, p99, postgres",
+        ["--sources"] = "memory of the process, 1 sources, postgres",
+        ["--streams"] = "from publishing until the last of 6 readers has it",
+        ["--webhooks"] = "the same to the others while one of 100 never responds, postgres",
+        ["--costs"] = "read the submission",
+    };
+
+    [Fact]
+    public async Task covers_every_mode_that_the_script_names()
+    {
+        await using var help = Server.Script("bench.sh", ["--help"]);
+        Assert.Equal(0, await help.Ended());
+
+        var modes = help.Output.Split("Options:")[0];
+        Assert.Equal(lastRows.Keys.Order(), Mode().Matches(modes).Select(it => it.Value).Order());
+    }
+
+    /// <summary>In two halves at once, because it would otherwise be the last test to end.</summary>
+    [BenchmarkFact]
+    public Task prints_the_table_of_every_mode() => Task.WhenAll(lastRows.Keys.Chunk((lastRows.Count + 1) / 2).Select(PrintsTheTable));
+
+    private static async Task PrintsTheTable(string[] modes)
+    {
+        var built = Server.Program.Replace("/api/bin/", "/tests/bench/bin/", StringComparison.Ordinal)
+            .Replace("NetworkBackend.Api.dll", "NetworkBackend.Bench.dll", StringComparison.Ordinal);
+        Dictionary<string, string> environment = new() { ["BUILT_BENCH"] = built, ["BENCH_PORTS"] = string.Join(' ', Ports.Take(3)) };
+        await using var run = Server.Script("bench.sh", ["--tiny", .. modes], environment);
+
+        var code = await run.Ended(patience);
+        Assert.True(code == 0, $"It failed after {run.Output.Split('\n')[^1]}: {string.Join(' ', run.Errors.Split('\n').TakeLast(8))}");
+        Assert.All(modes, mode => Assert.Contains($"\n| {lastRows[mode]}", run.Output, StringComparison.Ordinal));
+        var rows = run.Output.Split('\n').Where(it => it.StartsWith("| ", StringComparison.Ordinal) && !Heading().IsMatch(it));
+        Assert.All(rows, row => Assert.Matches("^ -?[0-9]", row.Split('|')[2]));
+    }
+
+    [GeneratedRegex("(?<=^  )--[a-z]+", RegexOptions.Multiline)]
+    private static partial Regex Mode();
+
+    [GeneratedRegex(@"^\| (what|one time) \|")]
+    private static partial Regex Heading();
+
+    private sealed class BenchmarkFactAttribute : FactAttribute
+    {
+        public BenchmarkFactAttribute() => Skip = PostgresServer.Binaries is not null && File.Exists("/usr/bin/wrk")
+            ? null
+            : "the benchmarks need wrk and PostgreSQL's programs (apt-get install wrk postgresql)";
+    }
+}

@@ -1,0 +1,56 @@
+using Xunit.Abstractions;
+using Xunit.Sdk;
+
+namespace NetworkBackend.Tests.Running;
+
+public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
+{
+    private readonly ServerWarnings warnings = new();
+
+    /// <summary>xunit's messages need a real test, and only its output helper knows one.</summary>
+    private ITest Test => (ITest)output.GetType()
+        .GetField("test", System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!.GetValue(output)!;
+
+    [Fact]
+    public void adds_the_warnings_of_its_servers()
+    {
+        warnings.Add("the disk is slow");
+
+        Assert.Equal("wrong\nWarnings of its servers:\nthe disk is slow", MessageAfter());
+    }
+
+    [Fact]
+    public void adds_none_of_an_earlier_test()
+    {
+        warnings.Add("the disk is slow");
+
+        Assert.Equal("wrong", MessageAfter(new TestFinished(Test, 0, "")));
+    }
+
+    public void Dispose() => warnings.Dispose();
+
+    private string MessageAfter(params IMessageSinkMessage[] earlier)
+    {
+        using RecordingBus recorded = new();
+        using WarningsInFailures bus = new(recorded, warnings);
+        foreach (var message in earlier.Append(new TestFailed(Test, 0, "", new InvalidOperationException("wrong"))))
+        {
+            bus.QueueMessage(message);
+        }
+
+        return Assert.Single(Assert.IsAssignableFrom<ITestFailed>(recorded.Last).Messages);
+    }
+
+    private sealed class RecordingBus : IMessageBus
+    {
+        public IMessageSinkMessage? Last { get; private set; }
+
+        public bool QueueMessage(IMessageSinkMessage message)
+        {
+            Last = message;
+            return true;
+        }
+
+        public void Dispose() => Last = null;
+    }
+}
