@@ -14,26 +14,18 @@ need_sdk() {
 
 # Lists the source files with their times and sizes.
 sources() {
-  cd "$root" && find api generators grains grains.interfaces silo html web deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
+  cd "$root" && find api generators grains grains.interfaces silo html web docs deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
     \( -name bin -o -name obj \) -prune -o -type f -printf '%p %T@ %s\n' | LC_ALL=C sort
 }
 
-# The name of this system in .NET, such as linux-x64.
-runtime_identifier() { dotnet msbuild "$root/api/api.csproj" -getProperty:NETCoreSdkPortableRuntimeIdentifier; }
+# Runtime settings for compilers, analyzers and servers that run for seconds: profile-guided optimisation does not pay off, and
+# neither does garbage collection in the background or more often than every 64 MB.
+short_lived=(DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 DOTNET_gcConcurrent=0)
 
-# Builds the server into a folder, compiled to machine code: it then responds half a second sooner after a start. Without that compiler, it is built as usual.
+# Builds the server into a folder. Compiling it to machine code would take a third of the time, and save a second at each start.
 publish_program() {
-  local folder=$1 runtime log
-  runtime=$(runtime_identifier)
-  set -- dotnet publish "$root/api/api.csproj" -c Release -r "$runtime" --self-contained false -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo -o "$folder"
-  if log=$("$@" -p:ReadyToRunFor="$runtime" 2>&1); then return; fi
-  # NuGet's and the SDK's errors may be about that compiler, for example without a network. Others are errors in the code.
-  if grep -qE 'error (NU|NETSDK)[0-9]+' <<<"$log"; then
-    "$@" && echo "The server could not be compiled to machine code, and starts more slowly." >&2
-  else
-    printf '%s\n' "$log"
-    return 1
-  fi
+  env "${short_lived[@]}" dotnet publish "$root/api/api.csproj" -c Release --use-current-runtime --self-contained false \
+    -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo -o "$1" 2>&1
 }
 
 # Builds the server if there is no build, or its sources have changed.

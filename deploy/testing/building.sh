@@ -1,0 +1,177 @@
+# shellcheck shell=bash disable=SC2154
+# Builds for the tests. Sourced by deploy/test.sh.
+# MSBuild needs several seconds to find out that a project is unchanged. So each build notes its inputs in artifacts/inputs.
+
+inputs="$root/artifacts/inputs"
+output=bin/Debug/net10.0
+
+# Each comes after those that it references.
+all_projects=(generators grains.interfaces html grains silo web api tests/bench tests/shared tests/unit tests/integration tests/system)
+
+# Prints the projects that one references, also indirectly, in the order of building: references_of tests/unit
+references_of() {
+  local project found=" $1 " i reference
+  for ((i = ${#all_projects[@]} - 1; i >= 0; i--)); do
+    project=${all_projects[i]}
+    [[ $found = *" $project "* ]] || continue
+    while read -r reference; do found+="$reference "; done < <(cd "$root/$project" &&
+      { sed -n 's,.*<ProjectReference Include="\(.*\)/[^/]*csproj".*,\1,p' ./*.csproj; if grep -q 'IsTestProject>true' ./*.csproj; then echo ../shared; fi; } |
+      xargs -r realpath --relative-to="$root")
+  done
+  for project in "${all_projects[@]}"; do
+    if [ "$project" != "$1" ] && [[ $found = *" $project "* ]]; then echo "$project"; fi
+  done
+}
+
+list_files() { (cd "$root" && find "$@" \( -name bin -o -name obj \) -prune -o -type f -printf '%p %T@ %s\n' 2>/dev/null | LC_ALL=C sort); }
+
+# Lists what a restore depends on.
+package_inputs() { (cd "$root" && list_files global.json Directory.* tests/Directory.* ./*/*.csproj tests/*/*.csproj); }
+
+# Lists a project's own files, and those that it takes from elsewhere.
+source_inputs() {
+  local others=()
+  case "$1" in
+    api) others=(docs deploy/demo) ;;
+    tests/shared) others=(tests/bench/Loading) ;;&
+    tests/*) others+=(tests/Directory.Build.props tests/Directory.Build.targets tests/BannedSymbols.txt tests/shared/xunit.runner.json) ;;
+  esac
+  list_files "$1" "${others[@]}" global.json Directory.Build.props Directory.Build.targets Directory.Packages.props .editorconfig BannedSymbols.txt
+}
+
+# Lists a project's own assembly, and the reference assemblies that it was compiled against. These stay the same when only the bodies
+# of methods change.
+built_inputs() {
+  local project files=("$root/$1"/obj/Debug/*/NetworkBackend.*.dll "$root/$1"/bin/Debug/*/NetworkBackend.*.deps.json)
+  for project in $(references_of "$1"); do
+    if [ "$project" = generators ]; then files+=("$root"/generators/bin/Debug/*/NetworkBackend.Generators.dll); fi
+    files+=("$root/$project"/obj/Debug/*/ref/*.dll)
+  done
+  stat -c '%n %.Y %s' "${files[@]}" 2>/dev/null
+  return 0
+}
+
+is_unchanged() { { source_inputs "$1"; built_inputs "$1"; } | cmp -s - "$inputs/${1//\//-}"; }
+
+# The sources are listed before a build, so that an edit during it counts as a change.
+before_building() { source_inputs "$1" >"$work/${1//\//-}.sources"; }
+
+after_building() { { cat "$work/${1//\//-}.sources"; built_inputs "$1"; } >"$inputs/${1//\//-}"; }
+
+# Runs the SDK, and ends the script with its errors if it fails.
+sdk() {
+  if dotnet "$@" -v quiet --nologo >"$work/build.log" 2>&1; then return; fi
+  grep -E 'error' "$work/build.log" | sed 's/ \[[^]]*\]$//' | sort -u | head -n 40 | grep . || tail -n 20 "$work/build.log"
+  echo "== the build failed"
+  echo "0 passed, 1 failed"
+  exit 1
+}
+
+is_linted() {
+  local project
+  [ -e "$inputs/linted" ] || return 1
+  for project in "${all_projects[@]}"; do is_unchanged "$project" || return 1; done
+}
+
+# Builds everything with the analyzers, which are the linter.
+build_all() {
+  local project began=$SECONDS
+  if is_linted; then echo "== nothing has changed since the last build"; return; fi
+  echo "== building"
+  rm -rf "$inputs"
+  mkdir -p "$inputs"
+  for project in "${all_projects[@]}"; do before_building "$project"; done
+  package_inputs >"$work/packages"
+  sdk build "$root/NetworkBackend.sln"
+  for project in "${all_projects[@]}"; do after_building "$project"; done
+  mv "$work/packages" "$inputs/packages"
+  touch "$inputs/linted"
+  echo "== built with the linter in $((SECONDS - began)) s"
+}
+
+# Builds those of a project and its references whose inputs have changed, without the analyzers: build_changed tests/unit
+build_changed() {
+  local project
+  mkdir -p "$inputs"
+  if ! package_inputs | cmp -s - "$inputs/packages" || [ ! -e "$root/$1/obj/project.assets.json" ]; then
+    sdk restore "$root/NetworkBackend.sln"
+    package_inputs >"$inputs/packages"
+  fi
+  for project in $(references_of "$1" && if [ "$1" = tests/system ]; then echo tests/bench; fi) "$1"; do
+    if is_unchanged "$project"; then continue; fi
+    echo "== building $project"
+    rm -f "$inputs/linted" "$inputs/machine-code"
+    before_building "$project"
+    build_quickly "$project"
+    pass_on "$project"
+    after_building "$project"
+  done
+}
+
+# Builds one project without what only finds warnings. The next build with the linter compiles it again.
+build_quickly() {
+  local options=(-p:RunAnalyzers=false -p:Nullable=annotations)
+  # The API's description is made from the comments of these two.
+  case "$1" in api | grains.interfaces) ;; *) options+=(-p:GenerateDocumentationFile=false) ;; esac
+  sdk build "$root/$1" --no-dependencies --no-restore "${options[@]}"
+}
+
+# Copies a project's new assembly to the projects that have an older copy, so that they need not be built.
+pass_on() {
+  local assembly name
+  for assembly in "$root/$1"/obj/Debug/net10.0/NetworkBackend.*.dll; do
+    name=$(basename "$assembly" .dll)
+    share "$root/$1/$output" "$name.dll" "$name.pdb"
+  done
+}
+
+# Replaces the copies of files in the output of all projects: share FOLDER NAME…
+share() {
+  local folder=$1 project name copy
+  shift
+  for project in "${all_projects[@]}"; do
+    for name in "$@"; do
+      copy="$root/$project/$output/$name"
+      if [ -e "$copy" ] && ! cmp -s "$folder/$name" "$copy"; then cp --remove-destination "$folder/$name" "$copy"; fi
+    done
+  done
+}
+
+# System tests start the server hundreds of times, so it is compiled to machine code once, if that compiler is available.
+compile_to_machine_code() {
+  local runtime began=$SECONDS assemblies
+  [ ! -e "$inputs/machine-code" ] || return 0
+  runtime=$(dotnet msbuild "$root/api/api.csproj" -getProperty:NETCoreSdkPortableRuntimeIdentifier)
+  if ! { ReadyToRunFor=$runtime dotnet restore "$root/api/api.csproj" --no-dependencies -v quiet --nologo &&
+    ReadyToRunFor=$runtime dotnet publish "$root/api/api.csproj" --no-build -c Debug -v quiet --nologo -r "$runtime" --self-contained false \
+      -p:AppendRuntimeIdentifierToOutputPath=false -o "$work/machine-code"; } >"$work/build.log" 2>&1; then
+    echo "== the server could not be compiled to machine code, which makes the tests slower"
+    return
+  fi
+  assemblies=("$work"/machine-code/*.dll)
+  share "$work/machine-code" "${assemblies[@]##*/}"
+  touch "$inputs/machine-code"
+  echo "== compiled the server to machine code in $((SECONDS - began)) s"
+}
+
+# Builds the last release from the commit in its golden files, for the upgrade test. Sets NETWORK_TEST_PREVIOUS, or NETWORK_TEST_NO_PREVIOUS with the reason.
+build_previous_release() {
+  local named commit
+  [ -z "${NETWORK_TEST_PREVIOUS:-}" ] || return 0
+  named=$(find "$root/tests/Releases" -mindepth 2 -maxdepth 2 -name commit | sort -V | tail -n 1)
+  [ -n "$named" ] || { export NETWORK_TEST_NO_PREVIOUS="there is no release yet"; return 0; }
+  read -r commit <"$named"
+  if ! command -v git >/dev/null; then
+    export NETWORK_TEST_NO_PREVIOUS="git is not installed"
+  elif ! git -C "$root" cat-file -e "$commit" 2>/dev/null; then
+    export NETWORK_TEST_NO_PREVIOUS="this repository does not have $commit, the commit of the last release"
+  elif ! { mkdir -p "$work/previous" && git -C "$root" archive "$commit" | tar -x -C "$work/previous" \
+    && dotnet build "$work/previous/api/api.csproj" -c Release -p:Engine=Orleans -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1; }; then
+    grep -E 'error' "$work/previous.log" | sort -u | head -n 5
+    export NETWORK_TEST_NO_PREVIOUS="$commit could not be built"
+  else
+    # Releases up to 0.2.0 have the name of their engine in the path.
+    NETWORK_TEST_PREVIOUS=$(dirname "$(find "$work/previous/api/bin" -path '*/Release/net10.0/NetworkBackend.Api.dll' | head -n 1)")
+    export NETWORK_TEST_PREVIOUS
+  fi
+}

@@ -1,0 +1,80 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Installs the programs that tests use besides the SDK. Sourced by deploy/test.sh.
+
+# Debian packages, with a file or program of each. Tests that need a missing one are skipped.
+declare -A sign_of=(
+  [chromium]=/usr/bin/chromium
+  [libreoffice-writer-nogui]=soffice
+  [poppler-utils]=pdftotext
+  [khal]=/usr/bin/khal
+  [python3-icalendar]=/usr/lib/python3/dist-packages/icalendar
+  [newsboat]=/usr/bin/newsboat
+  [npm]=npm
+  [python3-feedparser]=/usr/lib/python3/dist-packages/feedparser
+  [wrk]=/usr/bin/wrk
+  [curl]=curl
+  [procps]=ps
+  [xfsprogs]=mkfs.xfs
+  [firefox-esr]=/usr/bin/firefox-esr
+  [debootstrap]=debootstrap
+  [systemd-container]=systemd-nspawn
+  [postfix]=/usr/sbin/postfix
+)
+packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-icalendar newsboat npm python3-feedparser wrk curl procps)
+packages_of_long=(xfsprogs firefox-esr debootstrap systemd-container postfix)
+missing=''
+
+has() {
+  case "$1" in
+    postgresql) [ -n "${NETWORK_TEST_POSTGRES:-}" ] || compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null ;;
+    clients) [ -e "$work/has-clients" ] ;;
+    *) [ -e "${sign_of[$1]}" ] || command -v "${sign_of[$1]}" >/dev/null ;;
+  esac
+}
+
+# Installs programs without starting a server: the tests start private ones. Removes nothing that is there, such as another mail server.
+install_packages() {
+  if [ ! -e /etc/postgresql-common/createcluster.conf ]; then
+    mkdir -p /etc/postgresql-common
+    echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
+  fi
+  case " $* " in *' postfix '*) echo 'postfix postfix/main_mailer_type select No configuration' | debconf-set-selections ;; esac
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends --no-remove -o Dpkg::Options::=--force-confold "$@"
+}
+
+# Installs all missing packages at once, or one by one if that fails. "clients" are the generators of API clients, which need npm.
+install_missing() {
+  local package log packages=()
+  for package in "$@"; do
+    if [ "$package" != clients ] && ! has "$package"; then packages+=("$package"); fi
+  done
+  if [ ${#packages[@]} != 0 ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
+    log=$(apt-get update -qq 2>&1 && install_packages "${packages[@]}" 2>&1) || for package in "${packages[@]}"; do
+      log=$(install_packages "$package" 2>&1) || tail -n 1 <<<"$log"
+    done
+  fi
+  if [[ " $* " = *' clients '* ]] && bash "$root/tests/system/Clients/install.sh" >/dev/null 2>&1; then touch "$work/has-clients"; fi
+}
+
+# Installs in the background, because it mostly waits for the network: begin_installing PACKAGE…
+begin_installing() {
+  wanted=("$@")
+  install_missing "$@" >"$work/installed" 2>&1 &
+  installer=$!
+}
+
+# Waits for the installation, and names what is still missing, also in $missing.
+finish_installing() {
+  local package
+  wait "$installer"
+  cat "$work/installed"
+  for package in "${wanted[@]}"; do
+    if has "$package"; then continue; fi
+    missing+=" $package"
+    if [ "$package" = clients ]; then
+      skip "all that needs openapi-typescript or Kiota: bash tests/system/Clients/install.sh says why they could not be installed"
+    else
+      skip "all that needs $package, which is not installed: as root, apt-get install $package"
+    fi
+  done
+}

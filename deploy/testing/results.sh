@@ -1,0 +1,99 @@
+# shellcheck shell=bash disable=SC2154
+# Runs test projects, and reports what passed, failed and was skipped. Sourced by deploy/test.sh.
+
+passed=0 failed=0 failures='' warnings='' skipped='' runs=0
+running=()
+
+fail() { failed=$((failed + 1)); failures+="== $1"$'\n'; }
+warn() { warnings+="== warning: $1"$'\n'; }
+skip() { skipped+="== skipped: $1"$'\n'; }
+
+# Starts a test project in the background: start_tests LABEL PROJECT FILTER [SETTING…]
+start_tests() {
+  local label=$1 project=$2 filter=$3 results="$work/run-$((++runs))" options=()
+  shift 3
+  mkdir "$results"
+  echo "$label" >"$results/label"
+  [ -z "$filter" ] || options+=(--filter "$filter")
+  [ -n "$only" ] || options+=(--blame-hang --blame-hang-timeout "$hangs_after" --blame-hang-dump-type none)
+  (
+    began=$SECONDS
+    TMPDIR=$temporary dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
+      --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' -- "$@" >"$results/log" 2>&1
+    echo "$? $((SECONDS - began))" >"$results/end"
+  ) &
+  running+=("$! $results")
+}
+
+# Waits for the projects that were started, and adds their results to the total.
+finish_tests() {
+  local run
+  for run in "${running[@]}"; do
+    wait "${run%% *}"
+    count_tests "${run#* }"
+  done
+  running=()
+}
+
+# count_tests RESULTS
+count_tests() {
+  local results=$1 label code took these_failed these_passed reason
+  read -r label <"$results/label"
+  read -r code took <"$results/end"
+  read -r these_failed these_passed < <(sed -n 's/^\(Passed\|Failed\)! .*Failed: *\([0-9]*\), Passed: *\([0-9]*\),.*/\2 \3/p' "$results/log" |
+    awk '{ f += $1; p += $2 } END { print f + 0, p + 0 }')
+  failed=$((failed + these_failed)) passed=$((passed + these_passed))
+  echo "== $label: $these_passed passed, $these_failed failed in $took s"
+  if [ "$code" != 0 ]; then
+    # An aborted run may have no failed test, only an exit code.
+    [ "$these_failed" != 0 ] || failed=$((failed + 1))
+    failures+="== $label: exit code $code"$'\n'"$(list_failures "$results")"$'\n'
+  elif [ "$these_passed" = 0 ] && [ -z "$only" ]; then
+    fail "$label: no test ran"
+  fi
+  [ -e "$results/results.trx" ] || return 0
+  [ -n "$only" ] || list_slowest "$results/results.trx"
+  while read -r reason; do skip "$reason"; done < <(list_skipped "$results/results.trx")
+  mkdir -p "$root/artifacts/results"
+  cp "$results/results.trx" "$root/artifacts/results/$(tr ' ' - <<<"${label%% (*}").trx"
+}
+
+# Lists the slowest tests, in seconds: list_slowest TRX
+list_slowest() {
+  grep -o '<UnitTestResult [^>]*' "$1" | sed -n 's/.* testName="\([^"]*\)".* duration="\([0-9]*\):\([0-9]*\):\([0-9]*\)\..*/\2 \3 \4 \1/p' |
+    sed 's/&quot;/"/g; s/NetworkBackend\.Tests\.//' | awk '{ printf "%6d s %s\n", $1 * 3600 + $2 * 60 + $3, substr($0, length($1 $2 $3) + 4) }' |
+    sort -rn | head -n 5 | cut -c1-200
+}
+
+# Counts skipped tests by their reason: list_skipped TRX
+list_skipped() {
+  awk '/<UnitTestResult / { is_skipped = /outcome="NotExecuted"/ }
+    is_skipped && sub(/.*<Message>/, "") { sub(/<\/Message>.*/, ""); count[$0]++; is_skipped = 0 }
+    END { for (reason in count) print count[reason] (count[reason] == 1 ? " test" : " tests") ", because " reason }' "$1" | sort
+}
+
+# Lists failed tests with their message, their servers' warnings and their line, and the running ones if a run was aborted: list_failures RESULTS
+list_failures() {
+  awk '/^ *Failed .* \[.*\]$/ { sub(/^ *Failed /, ""); print; left = 8 }
+    /^ *Stack Trace:/ { says = 0; at = 1 }
+    /^Warnings of its servers:/ { left = 21 }
+    says && left-- > 0 { print "   " $0 }
+    at && /\/tests\/.*:line [0-9]+$/ { sub(/^.* in /, "    at "); print; at = 0 }
+    /^ *Error Message:/ { says = 1 }' "$1/log" | cut -c1-400 | grep . || tail -n 10 "$1/log"
+  if grep -q -e 'Test Run Aborted' -e 'test run was aborted' "$1/log"; then
+    grep -A 2 'test run was aborted' "$1/log" | cut -c1-300
+    find "$1" -name 'Sequence*.xml' -exec grep -hoE '<Test [^>]*Completed="False"' {} + | sed -n 's/.*Name="\([^"]*\)".*/still ran: \1/p' | sort -u
+  fi
+}
+
+# Prints the last lines, and fails if a test did.
+report() {
+  local trials="$root/artifacts/trials.txt" line
+  if [ -f "$trials" ]; then
+    sort -u "$trials" | grep -v 'left out' | sed '1i == trials'
+    while read -r line; do skip "${line/left out, /}"; done < <(sort -u "$trials" | grep 'left out')
+  fi
+  printf '%s' "$failures" "$warnings" "$skipped"
+  echo "$passed passed, $failed failed"
+  [ "$failed" = 0 ]
+}
