@@ -52,7 +52,7 @@ internal interface IDatabase : IAsyncDisposable
 
     /// <summary>
     /// Like <see cref="Write"/>, but runs the work once more if the database failed and certainly did not commit it. The work must keep no
-    /// state from its first attempt. SQLite has no connection that could be lost, and makes one attempt.
+    /// state from its first attempt. A time-out is not repeated, and SQLite has no connection that could be lost.
     /// </summary>
     /// <exception cref="StorageException">The database is unavailable.</exception>
     Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => Write(work);

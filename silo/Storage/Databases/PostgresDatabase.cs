@@ -133,24 +133,29 @@ internal sealed partial class PostgresDatabase : IDatabase
 
             // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
             var isRolledBack = session is not { HasSentCommit: true } || state == IdleInTransaction;
-            var willRetry = mayRetry && isRolledBack && fault == Fault.Unavailable;
+            var hasFreedLock = state == PostgresErrorCodes.LockNotAvailable && await EndStalledSessions();
+
+            // After any other time-out, a second attempt would only keep all waiting writes twice as long.
+            var willRetry = mayRetry && isRolledBack && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
             Recover(writers, error);
-            if (state == PostgresErrorCodes.LockNotAvailable)
-            {
-                await EndStalledSessions();
-            }
-
             return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
         }
     }
 
-    private async Task EndStalledSessions()
+    private static bool IsTimeout(Exception error) => error is TimeoutException or { InnerException: TimeoutException }
+        or PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.QueryCanceled };
+
+    /// <summary>True if there were any.</summary>
+    private async Task<bool> EndStalledSessions()
     {
-        foreach (var place in await Read(StalledSessions.End(transactionPatience), row => row.Text("place"), CancellationToken.None))
+        var places = await Read(StalledSessions.End(transactionPatience), row => row.Text("place"), CancellationToken.None);
+        foreach (var place in places)
         {
             EndedStalled(place);
         }
+
+        return !places.IsEmpty;
     }
 
     private async ValueTask<T> Read<T>(Func<NpgsqlConnection, ValueTask<T>> work, CancellationToken cancellation)

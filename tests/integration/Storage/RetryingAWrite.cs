@@ -71,6 +71,22 @@ public class RetryingAWrite
         Assert.Equal(1, attempts);
     }
 
+    [PostgresFact]
+    public async Task does_not_happen_after_a_time_out()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await Open(database);
+
+        await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
+        {
+            await Insert(session);
+            await session.Script("SET LOCAL statement_timeout = 10");
+            return await session.Execute($"SELECT pg_sleep(60)");
+        }));
+
+        Assert.Equal(1, attempts);
+    }
+
     private async Task PausesOnce(Func<ISession, ValueTask> afterPause)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
