@@ -22,7 +22,7 @@ sources() {
 # neither does garbage collection in the background or more often than every 64 MB.
 short_lived=(DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 DOTNET_gcConcurrent=0)
 
-# Builds the server into a folder. Compiling it to machine code would take a third of the time, and save a second at each start.
+# Builds the server into a folder. Compiling it to machine code would make the build half as long again, and save a second at each start.
 publish_program() {
   env "${short_lived[@]}" dotnet publish "$root/api/api.csproj" -c Release --use-current-runtime --self-contained false \
     -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo -o "$1" 2>&1

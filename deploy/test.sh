@@ -13,7 +13,7 @@ usage() {
   cat <<'TEXT'
 bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
 
-  no option  the linter, unit and integration tests on both databases, and a few system tests; for every change
+  no option  the linter, unit and integration tests on SQLite and PostgreSQL, and a few system tests; for every change
   --rest     the other short tests: browsers, other programs, older releases, benchmarks, and the audit of dependencies
   --long     every scenario with new random seeds, and the integration tests on three other days
   --soak     the same with about six times as many repetitions
@@ -53,7 +53,7 @@ run_usual() {
   build_all
   finish_installing
 
-  # Two tests for each core at most, also when two projects run at once. More would only make each of them slower.
+  # Each project runs one test for each core here, so that there are two at most. More would only make each of them slower.
   start_tests unit unit 'Size!=long' "xUnit.MaxParallelThreads=$(nproc)"
   start_tests system system 'Size=smoke&Size!=long' "xUnit.MaxParallelThreads=$(nproc)"
   finish_tests
@@ -63,7 +63,7 @@ run_usual() {
 }
 
 run_rest() {
-  begin_installing postgresql "${packages_of_rest[@]}" clients
+  begin_installing postgresql "${packages_of_rest[@]}" TypeScript
   build_all
   compile_to_machine_code
   finish_installing
@@ -75,7 +75,7 @@ run_rest() {
 
 run_long() {
   local project
-  begin_installing postgresql "${packages_of_rest[@]}" "${packages_of_long[@]}" clients
+  begin_installing postgresql "${packages_of_rest[@]}" "${packages_of_long[@]}" TypeScript CSharp
   build_all
   compile_to_machine_code
   audit fail
@@ -106,6 +106,7 @@ run_only() {
   filter=$(filter_for "$only")
   [ -n "${NETWORK_TEST_LONG:-}" ] || filter+='&Size!=long'
   for project in $projects; do build_changed "tests/$project"; done
+  if [ -n "${NETWORK_TEST_LONG:-}" ] && [[ $only =~ UpgradingOneByOne|Cluster|system/?$ ]]; then build_previous_release; fi
   for project in $projects; do
     # Listing the rows of all theories takes longer than most classes do.
     start_tests "$project" "$project" "$filter" xUnit.PreEnumerateTheories=false

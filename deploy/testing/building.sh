@@ -48,6 +48,9 @@ built_inputs() {
     files+=("$root/$project"/obj/Debug/*/ref/*.dll)
   done
   stat -c '%n %.Y %s' "${files[@]}" 2>/dev/null
+
+  # The API's description has the comments of the contracts.
+  if [ "$1" = api ]; then cksum "$root/grains.interfaces/$output/NetworkBackend.Grains.Interfaces.xml" 2>/dev/null; fi
   return 0
 }
 
@@ -94,6 +97,8 @@ build_changed() {
   local project
   mkdir -p "$inputs"
   if ! package_inputs | cmp -s - "$inputs/packages" || [ ! -e "$root/$1/obj/project.assets.json" ]; then
+    # A new package has to reach every project that depends on the one that names it.
+    rm -f "$inputs"/*
     sdk restore "$root/NetworkBackend.sln"
     package_inputs >"$inputs/packages"
   fi
@@ -167,7 +172,7 @@ build_previous_release() {
     export NETWORK_TEST_NO_PREVIOUS="this repository does not have $commit, the commit of the last release"
   elif ! { mkdir -p "$work/previous" && git -C "$root" archive "$commit" | tar -x -C "$work/previous" \
     && dotnet build "$work/previous/api/api.csproj" -c Release -p:Engine=Orleans -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo >"$work/previous.log" 2>&1; }; then
-    grep -E 'error' "$work/previous.log" | sort -u | head -n 5
+    fail "the last release could not be built"$'\n'"$(grep -E 'error' "$work/previous.log" | sort -u | head -n 5)"
     export NETWORK_TEST_NO_PREVIOUS="$commit could not be built"
   else
     # Releases up to 0.2.0 have the name of their engine in the path.

@@ -13,13 +13,14 @@ projects_with() {
   local name project found=''
   name=$(plain_name "$1")
   for project in unit integration system; do
-    if [ "$name" = "$project" ] || { [[ $name = "$project"/* ]] && { [ -d "$root/tests/$name" ] || [ -f "$root/tests/$name.cs" ]; }; } ||
+    if [ "$name" = "$project" ] || { [[ $name = "$project"/* ]] && { [ -d "$root/tests/$name" ] || grep -qs '^public .*class ' "$root/tests/$name.cs"; }; } ||
       has_tests_named "$project" "$name"; then
       found+=" $project"
     fi
   done
   if [ -z "$found" ]; then
-    echo "No test class or folder in tests/unit, tests/integration or tests/system is called '$1'; letter case matters." >&2
+    echo "No test class or folder in tests/unit, tests/integration or tests/system is called '$1'." >&2
+    echo "Name a class, Class.method, a folder, or a file such as tests/unit/Architecture/LineLengths.cs. Letter case matters." >&2
     return 1
   fi
   echo "$found"

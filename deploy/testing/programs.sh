@@ -24,10 +24,13 @@ packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-i
 packages_of_long=(xfsprogs firefox-esr debootstrap systemd-container postfix)
 missing=''
 
+# Succeeds for a name that stands for the tools of a language, and not for a Debian package.
+is_language() { [ "$1" = TypeScript ] || [ "$1" = CSharp ]; }
+
 has() {
   case "$1" in
     postgresql) [ -n "${NETWORK_TEST_POSTGRES:-}" ] || compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null ;;
-    clients) [ -e "$work/has-clients" ] ;;
+    TypeScript | CSharp) [ -e "$work/has-$1" ] ;;
     *) [ -e "${sign_of[$1]}" ] || command -v "${sign_of[$1]}" >/dev/null ;;
   esac
 }
@@ -42,18 +45,20 @@ install_packages() {
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends --no-remove -o Dpkg::Options::=--force-confold "$@"
 }
 
-# Installs all missing packages at once, or one by one if that fails. "clients" are the generators of API clients, which need npm.
+# Installs all missing packages at once, or one by one if that fails. Then come the generators of API clients, which need npm.
 install_missing() {
   local package log packages=()
   for package in "$@"; do
-    if [ "$package" != clients ] && ! has "$package"; then packages+=("$package"); fi
+    if ! is_language "$package" && ! has "$package"; then packages+=("$package"); fi
   done
   if [ ${#packages[@]} != 0 ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     log=$(apt-get update -qq 2>&1 && install_packages "${packages[@]}" 2>&1) || for package in "${packages[@]}"; do
       log=$(install_packages "$package" 2>&1) || tail -n 1 <<<"$log"
     done
   fi
-  if [[ " $* " = *' clients '* ]] && bash "$root/tests/system/Clients/install.sh" >/dev/null 2>&1; then touch "$work/has-clients"; fi
+  for package in "$@"; do
+    if is_language "$package" && bash "$root/tests/system/Clients/install.sh" "$package" >/dev/null 2>&1; then touch "$work/has-$package"; fi
+  done
 }
 
 # Installs in the background, because it mostly waits for the network: begin_installing PACKAGE…
@@ -71,8 +76,8 @@ finish_installing() {
   for package in "${wanted[@]}"; do
     if has "$package"; then continue; fi
     missing+=" $package"
-    if [ "$package" = clients ]; then
-      skip "all that needs openapi-typescript or Kiota: bash tests/system/Clients/install.sh says why they could not be installed"
+    if is_language "$package"; then
+      skip "all that needs the tools for $package: bash tests/system/Clients/install.sh $package says why they could not be installed"
     else
       skip "all that needs $package, which is not installed: as root, apt-get install $package"
     fi

@@ -4,7 +4,7 @@ namespace NetworkBackend.Tests;
 
 /// <summary>
 /// An instant some seconds ahead, for a server process, whose clock a test cannot move. On a busy machine it can come before the test has
-/// prepared for it. The test then begins again with twice the time. With a silo in its own process, a test sets the clock instead.
+/// prepared for it. The test then begins again with twice the time. With a silo in the test's process, set the clock instead.
 /// </summary>
 internal sealed class Soon
 {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
@@ -9,9 +8,8 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     /// <summary>An activity with a participant, and its organiser, who looks at the list.</summary>
     private async Task<(Visitor Organiser, string Activity)> Open(bool isSoon)
     {
-        var starts = isSoon ? TimeZoneInfo.ConvertTime(TestClock.Now.AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"))
-            : new(2099, 1, 19, 18, 0, 0, TimeSpan.Zero);
-        string Local(int hours) => starts.AddHours(hours).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
+        var starts = isSoon ? TypedTime.Soon : new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
+        string Local(int hours) => TypedTime.Of(starts.AddHours(hours));
         var centre = await gateway.Centre();
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");

@@ -1,4 +1,3 @@
-using System.Globalization;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
@@ -139,8 +138,8 @@ public class MovingAnActivity(RunningGateway gateway)
     [Fact]
     public async Task gives_each_of_a_group_a_certificate_without_storing_their_names()
     {
-        var soon = TimeZoneInfo.ConvertTime(TestClock.Now.AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"));
-        string Local(int hours) => soon.AddHours(hours).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
+        var soon = TypedTime.Soon;
+        string Local(int hours) => TypedTime.Of(soon.AddHours(hours));
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");

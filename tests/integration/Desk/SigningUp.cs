@@ -240,8 +240,8 @@ public class SigningUp(RunningGateway gateway)
     [Fact]
     public async Task counts_somebody_who_is_added_at_the_door_as_arrived()
     {
-        var soon = TimeZoneInfo.ConvertTime(TestClock.Now.AddHours(1), TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo"));
-        string Local(int hours) => soon.AddHours(hours).ToString("yyyy-MM-dd'T'HH:mm", System.Globalization.CultureInfo.InvariantCulture);
+        var soon = TypedTime.Soon;
+        string Local(int hours) => TypedTime.Of(soon.AddHours(hours));
         var (organiser, path, activity) = await Open("1", ("fra", Local(0)), ("til", Local(2)));
         using var disposed = organiser;
         using var first = await SignUp(activity, "Ola", "912 34 567");

@@ -26,7 +26,9 @@ internal sealed class Integrator : IAsyncDisposable
     public static async Task<Integrator> With(string language)
     {
         var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        Integrator it = new(database, await Server.On(database, "--demo-network", "--sandbox"));
+
+        // The library that verifies webhooks refuses those whose time is not the system's.
+        Integrator it = new(database, await Server.On(database, Server.OnRealClock, "--demo-network", "--sandbox"));
         foreach (var file in Directory.EnumerateFiles(Generators.Sources(language)))
         {
             File.Copy(file, Path.Combine(it.Folder, Path.GetFileName(file)));

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Gets what the tests beside this make clients with, in the versions that TypeScript/package-lock.json and CSharp/ name, and says so in artifacts/clients.
-#   bash tests/system/Clients/install.sh
+#   bash tests/system/Clients/install.sh [TypeScript | CSharp]
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 kept=$(cd "$here/../../.." && pwd)/artifacts/clients
@@ -37,6 +37,6 @@ csharp() {
 }
 
 failed=0
-has TypeScript package-lock.json || typescript || failed=1
-has CSharp dotnet-tools.json project.xml || csharp || failed=1
+[ "${1:-}" = CSharp ] || has TypeScript package-lock.json || typescript || failed=1
+[ "${1:-}" = TypeScript ] || has CSharp dotnet-tools.json project.xml || csharp || failed=1
 exit "$failed"

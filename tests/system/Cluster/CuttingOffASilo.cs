@@ -25,7 +25,7 @@ public class CuttingOffASilo
         using var namespaces = Namespaces.Make(3, out var reason);
         if (namespaces is null)
         {
-            Trials.Note($"cluster: no silo was cut off: {reason}");
+            Trials.Note($"cutting off a silo: left out, {reason}");
             return;
         }
 

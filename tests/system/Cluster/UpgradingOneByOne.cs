@@ -30,13 +30,13 @@ public class UpgradingOneByOne
     {
         if (previous is null)
         {
-            Trials.Note($"cluster: no upgrade was tried: {whyNot}");
+            Trials.Note($"a rolling upgrade: left out, {whyNot}");
             return;
         }
 
         if (NeedingAStop(previous) is { } script)
         {
-            Trials.Note($"cluster: no upgrade was tried: {Version(previous)} stops for {script.Name} (docs/operations.md)");
+            Trials.Note($"a rolling upgrade: left out, {Version(previous)} stops for {script.Name} (docs/operations.md)");
             return;
         }
 

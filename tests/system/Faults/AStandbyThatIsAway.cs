@@ -17,7 +17,7 @@ public class AStandbyThatIsAway
 
     private static readonly AppendRequest request = Request("update/u:1", 1, "b") with { Command = new("c", "print") };
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task has_nothing_acknowledged_that_it_lacks(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
@@ -37,7 +37,7 @@ public class AStandbyThatIsAway
         Assert.Null(storage.Get<DatabaseClaim>().WhyLost);
     }
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task has_nothing_acknowledged_when_somebody_ends_the_wait(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
@@ -65,7 +65,7 @@ public class AStandbyThatIsAway
         Assert.Equal(["a", "b"], (await storage.Read("update/u:1")).Select(it => it.Type));
     }
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task refuses_what_is_sent_until_it_is_back(DatabaseKind kind)
     {
         using var postgres = await Started(kind);

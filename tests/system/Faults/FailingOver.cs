@@ -10,7 +10,7 @@ public class FailingOver
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task ends_the_program_that_knows_more_until_it_is_told_of_a_restore(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
@@ -54,7 +54,7 @@ public class FailingOver
         Trials.Note($"a failover to an older copy beneath a running program, {kind}: noticed");
     }
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task is_noticed_by_the_next_start_where_the_program_was_stopped_meanwhile(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
@@ -81,7 +81,7 @@ public class FailingOver
     }
 
     /// <summary>Orleans would go on for two minutes to write that the silo stops; deploy/compose.yaml gives it 30 seconds.</summary>
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task lets_a_silo_stop_before_its_supervisor_kills_it(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
@@ -98,7 +98,7 @@ public class FailingOver
     }
 
     /// <summary>What a silo of a cluster knows must be in the data folder also where it is killed.</summary>
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task is_noticed_by_the_next_start_of_a_silo_that_was_killed_meanwhile(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();

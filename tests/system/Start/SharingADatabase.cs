@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Start;
 /// <summary>A process that is no member of a cluster is the only one on a PostgreSQL database.</summary>
 public class SharingADatabase
 {
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task is_refused_to_a_second_process_until_the_first_is_gone(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
@@ -25,7 +25,7 @@ public class SharingADatabase
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/v1/centres/kbt")).StatusCode);
     }
 
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task ends_the_process_that_lost_the_database_to_another(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 
@@ -19,7 +18,7 @@ internal static class OtherReaders
     /// <summary>What stands between the fields that khal says, and after them; no text has it.</summary>
     private const char Between = '\x1F', After = '\x1E';
 
-    public static bool AreHere { get; } = LookFor(Python, Khal, "/usr/lib/python3/dist-packages/icalendar/__init__.py");
+    public static bool AreHere { get; } = new[] { Python, Khal, "/usr/lib/python3/dist-packages/icalendar/__init__.py" }.All(File.Exists);
 
     public static Task<JsonDocument> Icalendar(byte[] file) => Read(file, async (folder, path) =>
         JsonDocument.Parse(await Run(folder, Python, Path.Combine(Repository.Root, "tests", "system", "Calendars", "Files", "read_calendar.py"), path)));
@@ -104,16 +103,5 @@ internal static class OtherReaders
                 process.Kill(entireProcessTree: true);
             }
         }
-    }
-
-    private static bool LookFor(params string[] files)
-    {
-        var missing = files.Where(it => !File.Exists(it)).ToArray();
-        if (missing.Length > 0)
-        {
-            Trials.Note($"calendar files in other programs: left out, there is no {string.Join(", ", missing)}");
-        }
-
-        return missing.Length == 0;
     }
 }

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Faults.Kills;
 [Trait("Size", "long")]
 public class KillingPostgres
 {
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task loses_nothing_and_is_survived_without_a_restart(DatabaseKind kind)
     {
         var random = new Random(Trials.Seed);

@@ -38,7 +38,7 @@ public class CuttingThePower
     /// <summary>
     /// The check itself: the program looks at these settings when it starts, and nobody keeps an administrator from changing them afterwards.
     /// </summary>
-    [Theory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
+    [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task would_be_found_out_if_PostgreSQL_did_not_wait_for_the_disk(DatabaseKind kind)
     {
         if (await PowerDisk.Mount($"power cuts, control, {kind}") is not { } disk)
