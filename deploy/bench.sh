@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Measures the budgets of docs/performance.md, each as a ratio to a reference in the same run, and prints a table.
+# shellcheck disable=SC2317 # Measurements are called by their names.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
@@ -292,7 +293,7 @@ for mode in "${modes[@]}"; do
     [ -z "$heading" ] || echo
     heading=$columns
     echo "$heading"
-    sed 's/[^|]\+/---/g' <<<"$heading"
+    tr -cd '|\n' <<<"$heading" | sed 's/|/|---/g; s/---$//'
   fi
   "measure_$mode"
 done
