@@ -71,7 +71,7 @@ internal static class Sources
         var readModel = silo.Get<IReadModel>();
         while (!(await readModel.Query($"SELECT source FROM source_poll WHERE next <= {asked} LIMIT 1", _ => true, none)).IsEmpty)
         {
-            await Task.Delay(200);
+            await Task.Delay(200); // nothing signals that a poll is recorded
         }
     }
 

@@ -169,7 +169,7 @@ public sealed class ErasingBytes
         var began = Stopwatch.GetTimestamp();
         while (!isGone() && Stopwatch.GetElapsedTime(began) < patience)
         {
-            await Task.Delay(200);
+            await Task.Delay(200); // nothing signals the end, and each check reads every file
         }
     }
 }
