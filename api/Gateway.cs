@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using NetworkBackend.Api.Desk;
-using NetworkBackend.Api.Files;
+using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Api.Health;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Addresses;

@@ -1,5 +1,5 @@
 using NetworkBackend.Api;
-using NetworkBackend.Api.Files;
+using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Api.Start;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Telemetry;

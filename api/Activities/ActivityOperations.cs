@@ -69,13 +69,18 @@ internal static class ActivityOperations
         "registrations.read").For(editorsOfOrganisers);
     public static Operation CorrectRegistration { get; } = Operation.Write(
         "correctRegistration",
-        "Corrects the name, contact details and note of a registration that was made by name. Partners correct those that they made.",
+        "Corrects the name, contact details and note of a registration that was made by name. Partners correct those that they made. "
+        + "Another address or number replaces the private links.",
         "registrations.write").For(editorsOfOrganisersOrPartners);
     public static Operation EraseRegistration { get; } = Operation.Write(
         "eraseRegistration",
         "Erases a registration that was made by name. Partners erase those that they made. "
         + "Frees the seat if the activity has not begun.",
         "registrations.write", 204).For(editorsOfOrganisersOrPartners);
+    public static Operation ReplacePrivateLink { get; } = Operation.Write(
+        "replacePrivateLink",
+        "Ends the private links of a registration, and returns a new one. The participant gets theirs by e-mail. Partners replace those that they made.",
+        "registrations.write").For(editorsOfOrganisersOrOneself);
     public static Operation GetRegistration { get; } = Operation.Read(
         "getRegistration", "Returns a registration. Only for the registered person, organisers, and the partner that made it.", "registrations.read")
         .For(editorsOfOrganisersOrOneself);

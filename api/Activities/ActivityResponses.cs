@@ -19,7 +19,9 @@ internal sealed record SessionResponse(
     public static SessionResponse From(ShownSession it) => new(it.Starts, it.Ends, it.Title, it.Track, it.Room, [.. it.Speakers.Select(SpeakerRecord.From)]);
 }
 
-/// <summary>The seats for one mode of attendance.</summary>
+/// <summary>
+/// The seats for one mode of attendance. A repeated sign-up counts like a new one, except for editors of the organisers who may read the registrations.
+/// </summary>
 /// <param name="Capacity">The number of seats; null for no limit.</param>
 /// <param name="Taken">The number of taken seats.</param>
 /// <param name="Offered">The number of seats reserved by open offers.</param>

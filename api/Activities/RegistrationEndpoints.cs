@@ -24,6 +24,7 @@ internal static class RegistrationEndpoints
         group.MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins).Is(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", Correct).Is(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).Is(ActivityOperations.EraseRegistration);
+        group.MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink).Is(ActivityOperations.ReplacePrivateLink);
         group.MapMethods("/{id}/registrations/own", Endpoints.Read, Own).Is(ActivityOperations.ListOwnRegistrations);
         group.MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get).Is(ActivityOperations.GetRegistration);
         group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices).Is(ActivityOperations.ListRegistrationNotices);
@@ -56,15 +57,9 @@ internal static class RegistrationEndpoints
         };
     }
 
-    private static async Task<Outcome<RegistrationView>> RegisterOne(
+    private static Task<Outcome<RegistrationView>> RegisterOne(
         ActivityId id, Command command, NewRegistration who, IGrainFactory grains, CancellationToken cancellation) =>
-        who.Details is null ? await grains.Activity(id).Register(command, who, cancellation)
-            : WithinScopes(await grains.Activity(id).Enter(command, who, cancellation), command.By, who.Details);
-
-    /// <summary>A key that may not read registrations gets back what it sent, and nothing that is stored about the person.</summary>
-    private static Outcome<RegistrationView> WithinScopes(Outcome<RegistrationView> outcome, Caller by, RegistrantDetails sent) =>
-        ActivityOperations.ListRegistrations.IsWithin(by) || outcome.Value is not { Details: not null } it ? outcome
-            : outcome with { Value = it with { Details = outcome.Succeeded ? sent : null, Organisation = null, Repeats = [] } };
+        who.Details is null ? grains.Activity(id).Register(command, who, cancellation) : grains.Activity(id).Enter(command, who, cancellation);
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own, so a repeated request changes nothing
@@ -108,8 +103,11 @@ internal static class RegistrationEndpoints
         write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email)
             ? PersonRequest.ImpossibleEmail
             : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
-            : WithinScopes(await grains.Activity(id).Correct(write.Command, registration, sent, cancellation), write.Command.By, sent)
-                .ToResult(RegistrationResponse.From);
+            : (await grains.Activity(id).Correct(write.Command, registration, sent, cancellation)).ToResult(it => RegistrationResponse.From(it, id));
+
+    private static async Task<ApiResult<RegistrationResponse>> ReplaceLink(
+        ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Activity(id).ReplacePrivateLink(write.Command, registration, cancellation)).ToResult(it => RegistrationResponse.From(it, id));
 
     private static async Task<ApiResult<NoContent>> Erase(
         ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>

@@ -9,6 +9,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Persons;
+using NetworkBackend.Attention;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
@@ -46,9 +47,9 @@ internal sealed record RegistrationRequest
     [StringLength(200)]
     public string? Name { get; init; }
 
-    /// <summary>The participant's e-mail address. Empty for none.</summary>
+    /// <summary>The participant's e-mail address. Empty for none. Forms such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.</summary>
     [StringLength(320)]
-    public string? Email { get; init; }
+    public string? Email { get; init => field = Cleaned(value); }
 
     /// <summary>The participant's telephone number. Empty for none.</summary>
     [StringLength(40)]
@@ -84,6 +85,13 @@ internal sealed record RegistrationRequest
 
     /// <summary>True for somebody else than a registered person with the same name and contact, after <c>registration.other_id</c>.</summary>
     public bool Namesake { get; init; }
+
+    /// <summary>An address without what came along when it was pasted. One that would be refused then stays as it was sent.</summary>
+    public static string? Cleaned(string? email)
+    {
+        var cleaned = email is null ? null : EmailAddress.Clean(email);
+        return PersonRequest.IsImpossible(cleaned) ? email : cleaned;
+    }
 
     /// <summary>The validation error; null if the request is valid.</summary>
     public Problem? Fault() =>
@@ -147,7 +155,7 @@ internal sealed record RegistrationPatch : IMergePatch
     public string? Name { get; init; }
 
     [StringLength(320)]
-    public string? Email { get; init; }
+    public string? Email { get; init => field = RegistrationRequest.Cleaned(value); }
 
     [StringLength(40)]
     public string? Phone { get; init; }
@@ -204,8 +212,8 @@ internal sealed record ChoiceRequest
 /// What the same person sent who signed up again. It takes no seats, so ask them if it says something else. Returned to organisers only, the oldest first.
 /// </param>
 /// <param name="PrivateLink">
-/// The path of the participant's own page, where they see, change and erase the registration without a key. Only in the response to the registration. Give it
-/// to nobody else.
+/// The path of a page where the participant sees the seat, answers, signs off and erases without a key. It shows no details, unless they registered with their
+/// own key. Only in the response to the request that made it: a registration, a changed address or number, or a replacement. Give it to nobody else.
 /// </param>
 /// <param name="Days">The days on which the participant was there, of an activity over several.</param>
 internal sealed record RegistrationResponse(
@@ -237,7 +245,7 @@ internal sealed record RegistrationResponse(
     public static int StatusOf(RegistrationView it) => it.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
 
     /// <param name="it">The registration.</param>
-    /// <param name="activity">The activity, in the response to the registration only.</param>
+    /// <param name="activity">The activity, in responses that can have a new private link.</param>
     public static RegistrationResponse From(RegistrationView it, ActivityId? activity) => new(
         Id: it.Id,
         State: it.State,
@@ -274,7 +282,10 @@ internal sealed record RegistrationResponse(
     private static string DigestOf(RegistrantDetails it, ImmutableArray<RepeatedSignUp> repeats) => Convert.ToHexStringLower(SHA256.HashData(
         JsonSerializer.SerializeToUtf8Bytes((string?[])[
             it.Name, it.Email, it.Phone, it.Note, it.ExternalId, .. Answers(it.Answers),
-            .. repeats.IsDefault ? [] : repeats.SelectMany(again => Answers(again.Answers).Prepend(again.Note))])))[..12];
+            .. repeats.IsDefault ? [] : repeats.SelectMany(Repeat)])))[..12];
+
+    private static IEnumerable<string?> Repeat(RepeatedSignUp it) =>
+        [it.Note, .. Answers(it.Answers), .. it.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : []];
 
     private static IEnumerable<string?> Answers(SignUpAnswers? it) => [it?.Food, it?.Overnight?.ToString(), it?.Transport];
 }
@@ -286,13 +297,26 @@ internal sealed record RegistrationResponse(
 /// <param name="Food">Allergies and diet.</param>
 /// <param name="Overnight">Whether the participant needs a bed.</param>
 /// <param name="Transport">What help the participant needs to get there.</param>
-internal sealed record SignedUpAgainResponse(int Party, string? Note, bool Cancelled, string? Food, bool? Overnight, string? Transport)
+/// <param name="LeftOver">Whom to ask, if this sign-up goes on although the first one has ended. It has no seat, but its private page does not say so.</param>
+internal sealed record SignedUpAgainResponse(
+    int Party, string? Note, bool Cancelled, string? Food, bool? Overnight, string? Transport, LeftOverResponse? LeftOver)
 {
-    public static SignedUpAgainResponse From(RepeatedSignUp it) =>
-        new(it.Party, it.Note, it.IsCancelled, it.Answers?.Food, it.Answers?.Overnight, it.Answers?.Transport);
+    public static SignedUpAgainResponse From(RepeatedSignUp it) => new(
+        it.Party, it.Note, it.IsCancelled, it.Answers?.Food, it.Answers?.Overnight, it.Answers?.Transport,
+        it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null);
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(SignedUpAgainResponse);
+}
+
+/// <summary>What was typed in a repeated sign-up that has outlasted the first one.</summary>
+/// <param name="Name">The name.</param>
+/// <param name="Email">The e-mail address.</param>
+/// <param name="Phone">The telephone number.</param>
+internal sealed record LeftOverResponse(string? Name, string? Email, string? Phone)
+{
+    /// <summary>Omits personal data, so that it never ends up in logs.</summary>
+    public override string ToString() => nameof(LeftOverResponse);
 }
 
 /// <summary>The result for each registration, in the order of the request.</summary>

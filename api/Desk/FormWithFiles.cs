@@ -35,6 +35,7 @@ internal static class FormWithFiles
         var uploads = http.RequestServices.GetRequiredService<FileUploads>();
         KeyValueAccumulator fields = new();
         FormFileCollection files = [];
+        ReadingTime time = new();
         try
         {
             MultipartReader parts = new(boundary.ToString(), body);
@@ -50,7 +51,7 @@ internal static class FormWithFiles
                 {
                     if (NameOf(said) is { Length: > 0 } name)
                     {
-                        var stored = await uploads.Take(by, organisation, field, name, part.Body, http.RequestAborted);
+                        var stored = await uploads.Take(by, organisation, new(field, name, part.Body), time, http.RequestAborted);
                         fields.Append(stored.Key, stored.Value.ToString());
                     }
 

@@ -49,7 +49,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
-    /// <summary>One entry for each time that returns, and one for each date that differs.</summary>
+    /// <summary>One entry for each time that returns, and one for each date that differs. Without its reason, which can name the group.</summary>
     internal static IEnumerable<CalendarEntry> Entries(OfferingCalendar it)
     {
         foreach (var (number, series) in it.Series.Index())
@@ -58,17 +58,13 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
             yield return one with { Rule = RuleOf(series), Without = series.Without };
             foreach (var date in series.Cancelled)
             {
-                yield return one with
-                {
-                    Starts = date.Starts, Ends = date.Ends, InsteadOf = date.Starts, Status = CalendarStatus.Cancelled, Description = date.Reason,
-                };
+                yield return one with { Starts = date.Starts, Ends = date.Ends, InsteadOf = date.Starts, Status = CalendarStatus.Cancelled };
             }
         }
 
         foreach (var date in it.Others)
         {
-            yield return Entry(it, date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture), date.Starts, date.Ends)
-                with { Description = date.Reason };
+            yield return Entry(it, date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture), date.Starts, date.Ends);
         }
     }
 

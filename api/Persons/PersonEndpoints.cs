@@ -13,6 +13,7 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
@@ -108,7 +109,7 @@ internal sealed partial record PersonRequest
     /// The e-mail address, for example <c>kari@senteret.example</c>. Formats such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.
     /// </summary>
     [StringLength(320)]
-    public string? Email { get; init => field = value is null ? null : TidyText.EmailAddress(value); }
+    public string? Email { get; init => field = value is null ? null : EmailAddress.Clean(value); }
 
     /// <summary>True if the e-mail address is syntactically invalid. Whether it exists is only known after sending a message.</summary>
     [JsonIgnore]
@@ -129,7 +130,7 @@ internal sealed record PersonPatch : IMergePatch
 
     /// <summary>An e-mail address; an empty string removes it.</summary>
     [StringLength(320)]
-    public string? Email { get; init => field = value is null ? null : TidyText.EmailAddress(value); }
+    public string? Email { get; init => field = value is null ? null : EmailAddress.Clean(value); }
 
     /// <summary>Leaves out the personal data.</summary>
     public override string ToString() => nameof(PersonPatch);

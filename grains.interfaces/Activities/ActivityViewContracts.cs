@@ -157,6 +157,10 @@ public sealed partial record ActivityStanding(
     [Id(1)]
     public bool IsCommissioned { get; init; }
 
+    /// <summary>The other sign-ups of the person who has <see cref="Seat"/>. Never shown: others can have made them.</summary>
+    [Id(2)]
+    public ImmutableArray<RegistrationId> OtherSignUps { get; init; } = [];
+
     /// <summary>True after it has taken place.</summary>
     public bool WasHeld => State is ActivityState.Held or ActivityState.Reported;
 

@@ -108,19 +108,30 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>
     /// Corrects the details of a participant without an API key. Null fields stay unchanged; an empty string clears a field. For organisers, and for the
-    /// participant with the private link, who must stay reachable.
+    /// participant with their own link, who must stay reachable. Another address or number replaces the private links.
     /// </summary>
     [Alias("correct-entry")] Task<Outcome<RegistrationView>> Correct(
         Command command, RegistrationId id, RegistrantDetails details, CancellationToken cancellation);
 
     /// <summary>
     /// Erases the details of a participant, and releases the seat unless the activity has begun. For organisers if the participant has no API key, and for the
-    /// participant. Idempotent.
+    /// participant. Organisers erase the person's repeated sign-ups with it. Idempotent.
     /// </summary>
     [Alias("erase-entry")] Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation);
 
-    /// <summary>Returns the code of a participant's private link, and records who saw it. For organisers who see the participant's details.</summary>
+    /// <summary>Returns the code of a participant's seat link, and records who saw it. For organisers who see the participant's details.</summary>
     [Alias("show-private-link")] Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
+
+    /// <summary>
+    /// Ends the private links of a registration, and returns it with the code of a new one. The participant gets a new link by e-mail. For all who may erase
+    /// the registration; whoever has only the seat link replaces only that.
+    /// </summary>
+    [Alias("replace-private-link")] Task<Outcome<RegistrationView>> ReplacePrivateLink(Command command, RegistrationId id, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the code of the link with which this very command replaced the caller's; null if it did not. A form that is sent twice has the old link.
+    /// </summary>
+    [Alias("private-link-made-by")] Task<string?> PrivateLinkMadeBy(Command command, CancellationToken cancellation);
 
     /// <summary>Returns the number of participants from each organisation, until that is erased. For organisers.</summary>
     [Alias("origins")] Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation);
@@ -138,7 +149,7 @@ public interface IActivityGrain : ITells, IActsWhenDue
     Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
         Caller by, RegistrationState? state, RegistrationId? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the registrations that were made with the caller's credential, newest first. With a private link, also the stored details.</summary>
+    /// <summary>Returns the registrations that were made with the caller's credential, newest first. With their own link, also the stored details.</summary>
     [Alias("own-registrations")] Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(Caller by, CancellationToken cancellation);
 
     /// <summary>Cancels the caller's own registration or, for organisers, any. Its note is erased at once, and the other details after seven days.</summary>

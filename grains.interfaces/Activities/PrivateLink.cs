@@ -6,7 +6,8 @@ using NetworkBackend.Persons;
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Authenticates participants who signed up without an API key. The code in their private link gives access to their own registration and to nothing else.
+/// Authenticates participants without an API key. The code in a private link gives access to one registration and to nothing else. The participant's own link
+/// shows everything that is stored. The seat link, which staff, partners and programs get to pass on, shows nothing about the person.
 /// </summary>
 public static class PrivateLink
 {

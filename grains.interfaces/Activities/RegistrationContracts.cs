@@ -108,7 +108,7 @@ public sealed partial record NewRegistration(
 /// <param name="Person">The participant, for organisers, until it is erased.</param>
 /// <param name="Organisation">The organisation that they come from, for organisers, until it is erased.</param>
 /// <param name="Details">Contact details, for organisers and with the private link, until they are erased.</param>
-/// <param name="PrivateCode">The code of the private link. Only in the response to the registration.</param>
+/// <param name="PrivateCode">The code of a link that this request has made: the participant's own link for the participant, else the seat link.</param>
 /// <param name="Meeting">The URL of the online meeting, for participants with an online seat.</param>
 /// <param name="DetailsUntil">When the name and contact details are erased; null if they are, or if the activity has no end.</param>
 /// <param name="IsFromBefore">For organisers: true if the participant registered before the caller's centre joined. It sees only the name, from the day of the
@@ -141,9 +141,9 @@ public sealed partial record RegistrationView(
     [Id(1)]
     public ImmutableArray<RepeatedSignUp> Repeats { get; init; } = [];
 
-    /// <summary>True if the same person has an earlier registration, with the seat. The private page must not tell: others can have made this one.</summary>
+    /// <summary>True if the person hears of changes through an earlier registration. The private page must not tell: others can have made this one.</summary>
     [Id(2)]
-    public bool IsRepeated { get; init; }
+    public bool IsMuted { get; init; }
 
     /// <summary>With a refusal: true if the external id seems to belong to somebody else. Other ids of the same list have probably moved too.</summary>
     [Id(3)]
@@ -161,6 +161,10 @@ public sealed partial record RegistrationView(
     [Id(6)]
     public bool MustChoose { get; init; }
 
+    /// <summary>True if the caller has the seat link, which shows nothing about the person.</summary>
+    [Id(7)]
+    public bool IsSeatOnly { get; init; }
+
     /// <summary>Its changes, as webhooks of the organisers are notified of them.</summary>
     public static ChangedThing Changes { get; } = new(
         "registration", "/v1/activities/{activity}/registrations/{id}", "registration.cancelled", "registration.offered", "registration.seated")
@@ -177,6 +181,12 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
     /// <summary>The answers to the activity's questions.</summary>
     [Id(0)]
     public SignUpAnswers? Answers { get; init; }
+
+    /// <summary>
+    /// Whom to ask, if this sign-up goes on although the first one has ended; else null. It has no seat, but its private page still says what it said.
+    /// </summary>
+    [Id(1)]
+    public RegistrantDetails? LeftOver { get; init; }
 }
 
 /// <summary>An entry in the log of seat assignments.</summary>

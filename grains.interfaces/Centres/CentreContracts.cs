@@ -125,6 +125,9 @@ public interface ICentreQueries : IGrainWithStringKey
     /// <summary>Returns those of the given ids that are not centres.</summary>
     [Alias("missing")] Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
+    /// <summary>Returns those of the given organisations that are closed centres.</summary>
+    [Alias("closed")] Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+
     /// <summary>Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
     [Alias("notices")] Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
         Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation);

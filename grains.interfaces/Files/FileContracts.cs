@@ -14,10 +14,10 @@ public readonly partial record struct FileId(string Value);
 /// <summary>How much of a file's text could be read for the search and the check for personal data.</summary>
 public enum FileReading
 {
-    /// <summary>Nothing: it has no text, or is damaged or locked.</summary>
+    /// <summary>Nothing: it has no text, is damaged or locked, or no reader was free.</summary>
     Nothing,
 
-    /// <summary>The beginning.</summary>
+    /// <summary>A part: it is too long or damaged, or has pages that are pictures.</summary>
     Beginning,
 
     /// <summary>Everything.</summary>
@@ -36,17 +36,40 @@ public enum FileReading
 public sealed partial record AttachedFile(FileId Id, FileId Address, int Number, string Name, string MediaType, long Length, string Hash);
 
 /// <summary>The text in a file.</summary>
-/// <param name="Text">Plain text, at most <see cref="Longest"/> characters.</param>
+/// <param name="Text">What the search finds: plain text, at most <see cref="Longest"/> characters.</param>
 /// <param name="Reading">How much of it this is.</param>
 [GenerateSerializer, Immutable, Alias("file-text")]
 public sealed partial record FileText(string Text, FileReading Reading)
 {
+    /// <summary>
+    /// What readers can find besides: comments, deleted words, long numbers in cells, and the properties. It is checked for personal data, and never searched.
+    /// At most <see cref="Longest"/> characters.
+    /// </summary>
+    [Id(0)]
+    public string Unsearched { get; init; } = "";
+
+    /// <summary>The people whom the file names as its authors, also of comments and changes; empty for none.</summary>
+    [Id(1)]
+    public string Authors { get; init; } = "";
+
+    /// <summary>The title in its properties; empty for none.</summary>
+    [Id(2)]
+    public string Title { get; init; } = "";
+
     /// <summary>The most characters that are read: some 200 pages.</summary>
     public const int Longest = 500_000;
 
     /// <summary>No text.</summary>
     public static FileText None { get; } = new("", FileReading.Nothing);
 }
+
+/// <summary>What staff should know about a file before it becomes public, and do not see when they open it.</summary>
+/// <param name="Id">The id of the version.</param>
+/// <param name="Reading">How much of it was checked.</param>
+/// <param name="Authors">As <see cref="FileText.Authors"/>.</param>
+/// <param name="Title">As <see cref="FileText.Title"/>.</param>
+[GenerateSerializer, Immutable, Alias("file-properties")]
+public sealed partial record FileProperties(FileId Id, FileReading Reading, string Authors, string Title);
 
 /// <summary>The parts of a file that was sent. They belong to nothing until the file is stored.</summary>
 /// <param name="Upload">The key of its parts. Later uploads have higher ones.</param>
@@ -127,7 +150,10 @@ public interface IFileQueries : IGrainWithStringKey
     /// <summary>Returns the public versions that newer ones have replaced, newest first, of the files at these addresses.</summary>
     [Alias("older")] Task<ImmutableArray<AttachedFile>> Older(ImmutableArray<FileId> addresses, CancellationToken cancellation);
 
-    /// <summary>Returns the text in each of these files, in their order; empty for an unknown one. For those who may see them.</summary>
+    /// <summary>Returns the properties of those of these files that exist. For those who may see them.</summary>
+    [Alias("properties")] Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<FileId> ids, CancellationToken cancellation);
+
+    /// <summary>Returns all text in each of these files, also what is not searched; empty for an unknown one. For those who may see them.</summary>
     [Alias("texts")] Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation);
 
     /// <summary>Returns a part of a file, counted from 0; empty if it was erased. For those who may see it.</summary>

@@ -8,8 +8,22 @@ namespace NetworkBackend.Files;
 /// <param name="mediaType">One of <see cref="FileKind.All"/>.</param>
 /// <param name="length">The size of the file in bytes.</param>
 /// <param name="send">Writes the file to a stream.</param>
+/// <param name="time">What waiting and reading may take. It is used up here.</param>
 /// <param name="cancellation">Stops reading.</param>
-public delegate Task<FileText> FileTextReading(string mediaType, long length, Func<Stream, CancellationToken, Task> send, CancellationToken cancellation);
+public delegate Task<FileText> FileTextReading(
+    string mediaType, long length, Func<Stream, CancellationToken, Task> send, ReadingTime time, CancellationToken cancellation);
+
+/// <summary>
+/// The time that is left to read the files of one request, which is answered within 50 seconds of its last byte: reverse proxies give up after 60.
+/// </summary>
+public sealed class ReadingTime
+{
+    /// <summary>At first 40 seconds, and never less than zero.</summary>
+    public TimeSpan Left { get; private set; } = TimeSpan.FromSeconds(40);
+
+    /// <summary>Subtracts the time that one file took.</summary>
+    public void Use(TimeSpan used) => Left = used < Left ? Left - used : TimeSpan.Zero;
+}
 
 /// <summary>Why a file is not taken.</summary>
 public enum FileFault
@@ -49,11 +63,17 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     /// <summary>The longest name that is kept.</summary>
     public const int LongestName = 200;
 
+    /// <summary>Receives the only file of a request.</summary>
+    public Task<ReceivedFile> Receive(string name, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, CancellationToken cancellation) =>
+        Receive(name, next, new ReadingTime(), cancellation);
+
     /// <summary>Receives a file. Nothing stays of one with a fault, or if the sender stops.</summary>
     /// <param name="name">Its name, which says its type.</param>
     /// <param name="next">Fills a buffer with the next bytes, and returns how many there were: fewer than its length only at the end.</param>
+    /// <param name="time">Shared by the files of one request.</param>
     /// <param name="cancellation">Stops receiving.</param>
-    public async Task<ReceivedFile> Receive(string name, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, CancellationToken cancellation)
+    public async Task<ReceivedFile> Receive(
+        string name, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, ReadingTime time, CancellationToken cancellation)
     {
         name = Tidied(name);
         if (FileKind.Of(name) is not { } kind)
@@ -71,7 +91,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 return Refused(name, fault.Value);
             }
 
-            var text = await read(kind.MediaType, length, (to, stop) => Send(parts, length, to, stop), cancellation);
+            var text = await read(kind.MediaType, length, (to, stop) => Send(parts, length, to, stop), time, cancellation);
             isTaken = true;
             return new(name, kind, length, hash, parts, text);
         }

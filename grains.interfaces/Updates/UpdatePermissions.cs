@@ -30,6 +30,9 @@ public static class UpdatePermissions
     /// <summary>True if the caller may read activities that are not public, and their texts.</summary>
     public static bool MayReadActivities(this Caller by) => by.Holds("activities.write");
 
+    /// <summary>True if the caller may learn who takes part in activities, beyond the people whom it registered itself.</summary>
+    public static bool MayReadRegistrations(this Caller by) => by.Holds("registrations.read");
+
     /// <summary>The only place that compares scopes, so that all checks agree on what a credential without scopes may do.</summary>
     private static bool Holds(this Caller by, string permission) => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
 }

@@ -154,6 +154,22 @@ internal sealed partial record Activity
         _ => new ActivityReported(now),
     };
 
+    /// <summary>Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.</summary>
+    public Decision<ActivityEvent> WithoutClosed(Decision<ActivityEvent> decision, ImmutableArray<OrganisationId> closed) =>
+        decision.Events.IsDefaultOrEmpty ? decision
+            : decision with { Events = [.. Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events), .. decision.Events] };
+
+    /// <summary>The organisations that begin or join something with an event. A partner that gets another role joins anew.</summary>
+    public IEnumerable<OrganisationId> Joining(ActivityEvent change) => change switch
+    {
+        ActivityProposed it => it.Facts.Profile.Partners.Select(partner => partner.Id).Append(it.Owner),
+        ActivityChanged it => it.Facts.Profile.Partners.Except(Facts!.Profile.Partners).Select(partner => partner.Id),
+        OrganisersInvited it => it.Centres,
+        OrganiserAccepted it => [it.Centre],
+        ActivityConfirmed or RegistrationOpened or ActivityReshaped { To: not (ActivityShape.Cancelled or ActivityShape.Postponed) } => [Owner],
+        _ => [],
+    };
+
     /// <summary>True from the start time on.</summary>
     private bool HasBegun(DateTimeOffset now) =>
         Times.Starts is { } starts ? starts <= now : Period.TryParse(Times.Period, out var period) && period.Begins <= now;

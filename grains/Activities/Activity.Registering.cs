@@ -41,12 +41,15 @@ internal sealed partial record Activity
     /// <param name="registration">The requested registration.</param>
     /// <param name="earlier">The same person's earlier registrations.</param>
     /// <param name="now">The current time.</param>
-    /// <param name="repeatOf">The registration that somebody without an API key has already, who signs up again.</param>
+    /// <param name="repeats">The registration that the same person has already, if that is no reason to refuse this one.</param>
     public Decision<ActivityEvent> Register(
         Caller by, RegistrationId id, NewRegistration registration, ImmutableArray<RegistrationId> earlier, DateTimeOffset now,
-        RegistrationId? repeatOf = null)
+        FirstRegistration? repeats = null)
     {
-        Registration who = new(id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
+        Registration who = new(id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free)
+        {
+            IsConcealed = repeats is { IsKnownToCaller: false },
+        };
         var refusal = Hidden(by)
             ?? (registration.Person is not null && ForOrganisers(by) is not null && (registration.Details is null || !IsCoOrganiser(by))
                 ? ActivityRefusals.ForOthers
@@ -54,7 +57,10 @@ internal sealed partial record Activity
                 : earlier.Any(it => Seats.Find(it) is { IsActive: true }) ? ActivityRefusals.AlreadyRegistered
                 : CannotTake(by, who, now));
         return refusal is not null ? refusal : new Registered(
-            id, who.Mode, who.Party, who.ShareOf, !Seats.Of(who.Mode)!.HasRoomFor(who, Rules.MostPasses), repeatOf);
+            id, who.Mode, who.Party, who.ShareOf, !Seats.Deciding(who)!.HasRoomFor(who, Rules.MostPasses), repeats?.Id)
+        {
+            IsConcealed = who.IsConcealed, EnteredWith = registration.Person is null ? null : by.Key,
+        };
     }
 
     /// <summary>
@@ -66,8 +72,20 @@ internal sealed partial record Activity
         null => ActivityRefusals.NoRegistration,
         { State: RegistrationState.Cancelled } => Decision.AlreadySo,
         _ when TookPlace(now) => ActivityRefusals.CountsStay,
-        { } who => Ended(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
+        { } who => Ended([who], isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
     };
+
+    /// <summary>Cancels a registration together with its concealed repeats, which can have outlasted it. For organisers who erase the person.</summary>
+    public Decision<ActivityEvent> CancelWithRepeats(RegistrationId id, DateTimeOffset now)
+    {
+        if (Seats.Find(id) is not { } who)
+        {
+            return ActivityRefusals.NoRegistration;
+        }
+
+        var open = Seats.RepeatsOf(id).Where(it => it.IsConcealed).Prepend(who).Where(it => it.State != RegistrationState.Cancelled).ToArray();
+        return open.Length == 0 ? Decision.AlreadySo : TookPlace(now) ? ActivityRefusals.CountsStay : Ended(open, SeatCause.Removal, now);
+    }
 
     /// <summary>Ends the registrations of erased people, and gives their seats to the waiting list. After the beginning they stay in the counts.</summary>
     public Decision<ActivityEvent> Release(ImmutableArray<RegistrationId> erased, DateTimeOffset now)
@@ -109,7 +127,7 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var (then, pool) = (who with { Party = party }, Seats.Of(who.Mode));
+        var (then, pool) = (who with { Party = party }, Seats.Deciding(who));
         return !who.IsActive ? ActivityRefusals.RegistrationOver
             : !IsRegistrationOpen || pool is null ? ActivityRefusals.NotOpen
             : party > Rules.LargestParty || !pool.CanEverFit(then) ? ActivityRefusals.PartyTooLarge
@@ -118,9 +136,9 @@ internal sealed partial record Activity
                 : SeatAllocation.Nothing(Seats).Put(then));
     }
 
-    /// <summary>A repeated registration has no seats to give back. It is told the same as if it had.</summary>
+    /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
     private bool HasRoomToGrow(Pool pool, Registration who, Registration then) =>
-        who.RepeatOf is null ? pool.Leave(who).HasRoomFor(then, Rules.MostPasses)
+        who.IsApparent ? pool.Leave(who.AsNewcomer()).HasRoomFor(then, Rules.MostPasses)
             : pool.HasRoomFor(then with { Party = then.Party - who.Party }, Rules.MostPasses);
 
     /// <summary>Confirms the mode of attendance after a format or schedule change, or switches to the other mode.</summary>
@@ -145,7 +163,7 @@ internal sealed partial record Activity
 
         // A registration that switches modes goes to the end of the order there.
         var there = who with { Order = Seats.NextOrder, Mode = mode, OfferUntil = null, ChooseUntil = null, Cause = SeatCause.Switched };
-        var hasRoom = Seats.Of(mode)!.HasRoomFor(there, Rules.MostPasses);
+        var hasRoom = Seats.Deciding(there)!.HasRoomFor(there, Rules.MostPasses);
         return !Seats.Of(mode)!.CanEverFit(there) ? ActivityRefusals.PartyTooLarge
             : who.HasSeats && !hasRoom ? ActivityRefusals.ModeFull
             : Recorded(Giving(now).FillFreeSeats(
@@ -248,7 +266,8 @@ internal sealed partial record Activity
     private ImmutableArray<ActivityEvent> FillFreeSeats(SeatCause cause, DateTimeOffset now) =>
         IsTaking(now) ? Changes(Seats, Giving(now).FillFreeSeats(SeatAllocation.Nothing(Seats), cause)) : [];
 
-    private bool HasSeat => new[] { Seats.Physical, Seats.Digital }.OfType<Pool>().Any(pool =>
+    /// <summary>True if the public sees a free seat.</summary>
+    private bool HasSeat => Enum.GetValues<AttendanceMode>().Select(Seats.Apparent).OfType<Pool>().Any(pool =>
         pool.HasRoomFor(new(default, Seats.NextOrder, AttendanceMode.Physical, 1, null, RegistrationState.Registered, SeatCause.Free), Rules.MostPasses));
 
     /// <summary>True while registration is open, which is when seats are given.</summary>
@@ -305,15 +324,15 @@ internal sealed partial record Activity
     private static SeatAllocation Forgetting(SeatAllocation given, DateTimeOffset now) =>
         given.Seats.ForgottenBy(now).ToArray().Aggregate(given, (so, who) => so.Put(who with { Cause = SeatCause.Erased }));
 
-    private Decision<ActivityEvent> Ended(Registration who, SeatCause cause, DateTimeOffset now)
+    private Decision<ActivityEvent> Ended(Registration[] ending, SeatCause cause, DateTimeOffset now)
     {
-        var given = Without(SeatAllocation.Nothing(Seats), who, cause, now);
+        var given = ending.Aggregate(SeatAllocation.Nothing(Seats), (so, who) => Without(so, who, cause, now));
         return Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(given, cause) : given);
     }
 
-    /// <summary>Cancels a registration, and those that the same person has made again.</summary>
+    /// <summary>Cancels a registration and its repeats. Concealed ones go on, because their makers would learn that the person had signed up.</summary>
     private static SeatAllocation Without(SeatAllocation given, Registration who, SeatCause cause, DateTimeOffset now) =>
-        given.Seats.RepeatsOf(who.Id).Where(it => it.IsActive).Prepend(who).ToArray().Aggregate(
+        given.Seats.RepeatsOf(who.Id).Where(it => it is { IsActive: true, IsConcealed: false }).Prepend(who).ToArray().Aggregate(
             given, (so, it) => so.Put(it with { State = RegistrationState.Cancelled, OfferUntil = null, ChooseUntil = null, Cause = cause, Left = now }));
 
     private Decision<ActivityEvent> Recorded(SeatAllocation given) => Changes(Seats, given);
@@ -332,3 +351,8 @@ internal sealed partial record Activity
         ];
     }
 }
+
+/// <summary>The registration that somebody has already who is registered again.</summary>
+/// <param name="Id">Its id.</param>
+/// <param name="IsKnownToCaller">True if whoever registers them again may know of it.</param>
+internal sealed record FirstRegistration(RegistrationId Id, bool IsKnownToCaller);

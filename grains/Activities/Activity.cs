@@ -130,12 +130,19 @@ internal sealed partial record Activity
     public bool IsCoOrganiser(Caller by) => Facts?.Profile.Partners.Any(it => it.Role == PartnerRole.CoOrganiser && by.MayEditFor(it.Id)) == true;
 
     /// <summary>The activity's state as the caller sees it, given their registrations.</summary>
-    public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now) => new(
-        State, Halt == ActivityHalt.None && HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by),
-        IsCommissioner(by) ? null
-            : registrations.Select(Seats.Find).FirstOrDefault(it => it is { State: RegistrationState.Registered or RegistrationState.Attended })?.Id,
-        Facts!.Profile.Language,
-        ActivityRows.Dated(Times), IsPublic) { IsUnlisted = Facts.IsUnlisted, IsCommissioned = Commissioners.Any() };
+    public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
+    {
+        var seat = IsCommissioner(by) ? null
+            : registrations.Select(Seats.Find).FirstOrDefault(it => it is { State: RegistrationState.Registered or RegistrationState.Attended })?.Id;
+        return new(
+            State, Halt == ActivityHalt.None && HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by), seat, Facts!.Profile.Language,
+            ActivityRows.Dated(Times), IsPublic)
+        {
+            IsUnlisted = Facts.IsUnlisted,
+            IsCommissioned = Commissioners.Any(),
+            OtherSignUps = seat is { } own ? [.. Seats.OfSamePerson(own).Select(it => it.Id).Where(it => it != own)] : [],
+        };
+    }
 
     /// <summary>Erases the texts of earlier descriptions and programmes.</summary>
     /// <param name="by">The caller.</param>
@@ -151,7 +158,7 @@ internal sealed partial record Activity
         (ForOrganisers(by) ?? (!IsPublic ? ActivityRefusals.NotConfirmed : string.IsNullOrWhiteSpace(text) ? ActivityRefusals.NoMessage : null)) is { } refusal
             ? refusal : new ActivityMessageSent(textHash, now);
 
-    /// <summary>Records that an organiser sees a private link, each time. Not for partners: the link shows more than they sent.</summary>
+    /// <summary>Records that an organiser sees a seat link, each time.</summary>
     public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) => ForOrganisers(by) is { } refusal ? refusal : new PrivateLinkShown(id);
 
     public Activity With(ActivityEvent change) => change switch
@@ -194,7 +201,7 @@ internal sealed partial record Activity
             IsForgotten = false,
             Seats = Seats.Put(new(
                 it.Registration, Seats.NextOrder, it.Mode, it.Party, it.ShareOf, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
-                SeatCause.Free) { RepeatOf = it.RepeatOf }),
+                SeatCause.Free) { RepeatOf = it.RepeatOf, IsConcealed = it.IsConcealed, EnteredWith = it.EnteredWith }),
         },
         SeatsChanged it => this with { Seats = it.Changes.Aggregate(Seats, After) },
         RegistrantsForgotten => this with { IsForgotten = true },

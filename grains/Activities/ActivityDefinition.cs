@@ -72,6 +72,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         DoorLinkMade => $"made a link for the door of the activity {id}",
         DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
         PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
+        PrivateLinkReplaced it => $"replaced the private link of {it.Registration} for the activity {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
 
@@ -94,7 +95,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     {
         OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
         OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
-        Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown => happened.After.Organisers,
+        Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown or PrivateLinkReplaced => happened.After.Organisers,
         _ => happened.After.Parties,
     };
 

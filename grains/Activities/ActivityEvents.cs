@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Keys;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities;
@@ -29,6 +30,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(DoorLinkMade), "activity.door_link_made")]
 [JsonDerivedType(typeof(DoorLinkWithdrawn), "activity.door_link_withdrawn")]
 [JsonDerivedType(typeof(PrivateLinkShown), "activity.private_link_shown")]
+[JsonDerivedType(typeof(PrivateLinkReplaced), "activity.private_link_replaced")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -110,7 +112,16 @@ internal sealed record SharesReleased : ActivityEvent;
 /// <param name="RepeatOf">The registration that the same person has already; null for everybody else.</param>
 internal sealed record Registered(
     RegistrationId Registration, AttendanceMode Mode, int Party, OrganisationId? ShareOf, bool Waits,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RegistrationId? RepeatOf = null) : ActivityEvent;
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RegistrationId? RepeatOf = null) : ActivityEvent
+{
+    /// <inheritdoc cref="Seating.Registration.IsConcealed"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsConcealed { get; init; }
+
+    /// <inheritdoc cref="Seating.Registration.EnteredWith"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public KeyId? EnteredWith { get; init; }
+}
 
 /// <summary>Registrations changed their state, in this order.</summary>
 internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : ActivityEvent
@@ -141,6 +152,9 @@ internal sealed record DoorLinkWithdrawn : ActivityEvent;
 
 /// <summary>An organiser saw a participant's private link. It changes nothing, but what is done with the link looks like the participant's own act.</summary>
 internal sealed record PrivateLinkShown(RegistrationId Registration) : ActivityEvent;
+
+/// <summary>A participant's private link was replaced, on request or with a new address. The links themselves are outside of the event log.</summary>
+internal sealed record PrivateLinkReplaced(RegistrationId Registration) : ActivityEvent;
 
 /// <summary>The new state of one registration.</summary>
 /// <param name="Registration">The registration's id.</param>

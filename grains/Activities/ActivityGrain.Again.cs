@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities;
@@ -14,6 +15,9 @@ internal sealed partial class ActivityGrain
         {
             return refusal!;
         }
+
+        var closed = await GrainFactory.ClosedAmong(plan.Profile.Partners.Select(it => it.Id), by, cancellation);
+        plan = plan with { Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) } };
 
         // Pictures belong to a centre, which may have deleted it.
         return plan.Profile.Picture is { Value.Length: > 0 } picture

@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Certificates;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
@@ -32,6 +33,13 @@ internal sealed partial class ActivityGrain
 
         var registration = of.Seats.Find(id)!;
         var isOfGroup = companion is not null && registration.Party > 1;
+
+        // Whoever sent the name must not learn a new one, neither with its key nor with the seat link.
+        if (!isOfGroup && !ReadsParticipants(by) && who.LinkOf(by) != LinkKind.Own && who.Sent is { } sent && sent.Name != registrants.NameOf(name))
+        {
+            return ActivityRefusals.SeatOnly;
+        }
+
         Certificate certificate = new(
             of.Facts!, isOfGroup ? registration with { Party = 1 } : registration, isOfGroup ? companion! : name,
             await GrainFactory.NamesOf(of.Organisers, cancellation));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
@@ -53,7 +54,7 @@ internal sealed partial class ActivityGrain
 
         registration = registration with { Person = null, ShareOf = null, Details = WithoutEmpty(details) };
         var id = registrants.Made(command);
-        var code = registrants.PrivateCode(id);
+        var code = registrants.Links.FirstCode(id, LinkKind.Own);
 
         // The second click of a double click waits for the first one, and gets the same answer.
         var outcome = await OneAtATime(registrants.Reached(details), async () =>
@@ -61,7 +62,7 @@ internal sealed partial class ActivityGrain
             var first = await FirstOf(id, details, cancellation);
             return await Register(
                 command with { By = PrivateLink.Of(code) }, PrivateLink.PersonOf(code), isForOther: false, registration, cancellation,
-                details.Email is null ? null : made => Confirm(first ?? made), first);
+                details.Email is null ? null : Confirm, first);
         });
         return outcome.Select(it => it with { Details = null });
     }
@@ -74,7 +75,13 @@ internal sealed partial class ActivityGrain
             return no;
         }
 
-        var now = who!.Details!;
+        if (who!.LinkOf(command.By) == LinkKind.Seat)
+        {
+            return ActivityRefusals.SeatOnly;
+        }
+
+        var now = who.Details!;
+        details = isOwn ? KeepingUnseen(details, registrants.ForOwnLink(who).Details!) : details;
         RegistrantDetails then = new(
             details.Name ?? now.Name, Corrected(now.Email, details.Email), Corrected(now.Phone, details.Phone), Corrected(now.Note, details.Note),
             now.ExternalId) { Answers = Corrected(now.Answers, details.Answers) };
@@ -88,8 +95,8 @@ internal sealed partial class ActivityGrain
             return ActivityRefusals.NoContact;
         }
 
-        await store.Write(Correction(id, now, then), Clock.Now(), cancellation);
-        return View(Journal.Durable, Journal.Durable.State.Seats.Find(id)!, who with { Details = isOwn || IsOrganiser(command.By) ? then : details });
+        var corrected = await StoreCorrection(command, who, who with { Details = then }, [], cancellation);
+        return ReadsParticipants(command.By) ? corrected : corrected.Select(it => ForSender(command.By, it, details));
     }
 
     public async Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation)
@@ -100,9 +107,13 @@ internal sealed partial class ActivityGrain
             return no;
         }
 
-        var forget = Registrants.Forget([id, .. Journal.Durable.State.Seats.RepeatsOf(id).Select(it => it.Id)]);
+        // Somebody else can have made the first sign-up or a concealed repeat. Only organisers can tell that all are one person's.
+        var isWholePerson = !isOwn && ReadsParticipants(command.By);
+        var repeats = Journal.Durable.State.Seats.RepeatsOf(id).Where(it => isWholePerson || !it.IsConcealed);
+        var forget = Registrants.Forget([id, .. repeats.Select(it => it.Id)]);
         var cancelled = await Record(
-            isOwn ? registrants.Nobodys(command) : command, it => it.Cancel(id, isOwn, Clock.Now()), new([], forget), cancellation);
+            isOwn ? registrants.Nobodys(command) : command,
+            it => isWholePerson ? it.CancelWithRepeats(id, Clock.Now()) : it.Cancel(id, isOwn, Clock.Now()), new([], forget), cancellation);
         if (!cancelled.Succeeded)
         {
             if (cancelled.Refusal != ActivityRefusals.CountsStay)
@@ -115,19 +126,6 @@ internal sealed partial class ActivityGrain
         }
 
         return View(Journal.Durable, Journal.Durable.State.Seats.Find(id)!);
-    }
-
-    public async Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation)
-    {
-        var (who, _, refusal) = await LookForDetails(command.By, id, cancellation);
-        if ((refusal ?? (who is { IsEntered: true } ? null : ActivityRefusals.NotEntered)) is { } no)
-        {
-            return no;
-        }
-
-        var code = registrants.PrivateCode(id);
-        AppendExtras extras = new([], [Registrants.Join(id, PrivateLink.PersonOf(code))]);
-        return (await Record(command, it => it.ShowPrivateLink(command.By, id), extras, cancellation)).Select(_ => code);
     }
 
     public async Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation)
@@ -163,18 +161,24 @@ internal sealed partial class ActivityGrain
     private static SignUpAnswers? Corrected(SignUpAnswers? now, SignUpAnswers? to) => to is null ? now
         : new(Corrected(now?.Food, to.Food), to.Overnight ?? now?.Overnight, Corrected(now?.Transport, to.Transport));
 
+    /// <summary>A field that was shown empty and comes back empty has not been cleared.</summary>
+    private static RegistrantDetails KeepingUnseen(RegistrantDetails sent, RegistrantDetails shown)
+    {
+        static string? Changed(string? sent, string? shown) => sent is "" && shown is null ? null : sent;
+        return sent with
+        {
+            Phone = Changed(sent.Phone, shown.Phone),
+            Note = Changed(sent.Note, shown.Note),
+            Answers = sent.Answers is not { } answers ? null
+                : answers with { Food = Changed(answers.Food, shown.Answers?.Food), Transport = Changed(answers.Transport, shown.Answers?.Transport) },
+        };
+    }
+
     /// <summary>Empty cells of a spreadsheet.</summary>
     private static RegistrantDetails WithoutEmpty(RegistrantDetails it) => it with
     {
         Email = Corrected(null, it.Email), Phone = Corrected(null, it.Phone), Note = Corrected(null, it.Note), Answers = Corrected(null, it.Answers),
     };
-
-    /// <summary>Nothing has reached a new address yet, not even the private link.</summary>
-    private ImmutableArray<Statement> Correction(RegistrationId id, RegistrantDetails was, RegistrantDetails then) =>
-    [
-        Registrants.Correct(id, then),
-        .. then.Email == was.Email ? [] : then.Email is null ? new[] { MailQueue.Forget(id.Value) } : [MailQueue.Forget(id.Value), Confirm(id)],
-    ];
 
     /// <summary>Why the caller may not register others by name; null if they may. Partners that co-organise an activity register their own people.</summary>
     private Refusal? CannotEnter(Caller by)
@@ -204,15 +208,16 @@ internal sealed partial class ActivityGrain
             return (null, false, hidden);
         }
 
+        var who = await registrants.Of(id, cancellation);
         if ((await registrants.MadeBy(Id, by, cancellation)).Contains(id))
         {
-            return (await registrants.Of(id, cancellation), true, null);
+            return (who, true, null);
         }
 
-        var who = await registrants.Of(id, cancellation);
-        var refusal = of.IsCoOrganiser(by) && who is not null && registrants.IsBy(by, who) ? null
+        var isWithinScopes = (await WithinScopes(by, cancellation))(id);
+        var refusal = isWithinScopes && IsPartnerOf(by, who) ? null
             : !IsOrganiser(by) ? NotEvenReading(by, ActivityRefusals.ForOthers)
-            : of.Seats.Find(id) is null ? ActivityRefusals.NoRegistration
+            : !isWithinScopes || of.Seats.Find(id) is null ? ActivityRefusals.NoRegistration
             : (await BeforeJoining(by, cancellation)).Contains(id) ? ActivityRefusals.FromBefore
             : null;
         return (refusal is null ? who : null, false, refusal);

@@ -1,3 +1,4 @@
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
@@ -25,8 +26,14 @@ internal sealed partial class ActivityGrain
             return CommonRefusals.Mismatch;
         }
 
-        var view = View(Journal.Durable, made, await registrants.Of(made.Id, cancellation)) with { PrivateCode = registrants.PrivateCode(made.Id) };
-        return new(view, null, 0, true);
+        // An earlier release can have carried it out, without a seat link.
+        var who = await registrants.Of(made.Id, cancellation);
+        if (who is not null && registrants.Links.Activate(who, LinkKind.Seat) is { Length: > 0 } activation)
+        {
+            await store.Write([.. activation], Clock.Now(), cancellation);
+        }
+
+        return new(View(Journal.Durable, made, who) with { PrivateCode = registrants.Links.FirstCode(made.Id, LinkKind.Seat) }, null, 0, true);
     }
 
     /// <summary>The registration that the organisation sent before with the same external id, corrected if necessary; null if there is none.</summary>
@@ -38,10 +45,16 @@ internal sealed partial class ActivityGrain
             return null;
         }
 
-        var earlier = (await registrants.Of(Id, person, cancellation)).Select(seats.Find).OfType<Registration>().OrderByDescending(it => it.Order).ToArray();
-        if (earlier.FirstOrDefault(it => it.State != RegistrationState.Cancelled) is { } there)
+        var isWithinScopes = await WithinScopes(command.By, cancellation);
+        var known = await registrants.Of([.. (await registrants.Of(Id, person, cancellation)).Where(isWithinScopes)], cancellation);
+        var earlier = known.Keys.Select(seats.Find).OfType<Registration>().OrderByDescending(it => it.Order).ToArray();
+
+        // A key that only writes can have used the same id again, because it must not learn of the first use.
+        var open = earlier.Where(it => it.State != RegistrationState.Cancelled)
+            .OrderByDescending(it => IsSame(known[it.Id], sent)).ThenBy(it => it.RepeatOf is not null);
+        if (open.FirstOrDefault() is { } there)
         {
-            var who = (await registrants.Of(there.Id, cancellation))!;
+            var who = known[there.Id];
             return IsSame(who, sent) ? await Corrected(command, there, who, sent, cancellation) : OtherName(there, who, sent);
         }
 
@@ -52,11 +65,12 @@ internal sealed partial class ActivityGrain
 
         if (earlier is [var cancelled, ..])
         {
-            var who = (await registrants.Of(cancelled.Id, cancellation))!;
+            var who = known[cancelled.Id];
             return IsSame(who, sent) ? View(Journal.Durable, cancelled, who) with { WasThere = true } : OtherName(cancelled, who, sent);
         }
 
-        return (await registrants.Left(Id, person, cancellation)).MaxBy(it => seats.Find(it.Registration)?.Order) is not { } left
+        var gone = (await registrants.Left(Id, person, cancellation)).Where(it => isWithinScopes(it.Registration));
+        return gone.MaxBy(it => seats.Find(it.Registration)?.Order) is not { } left
             || seats.Find(left.Registration) is not { } erased ? null
             : left.Name is null || left.Name == registrants.NameOf(sent.Details.Name!) ? View(Journal.Durable, erased) with { WasThere = true }
             : Refused(ActivityRefusals.OtherName, erased, null);
@@ -113,9 +127,9 @@ internal sealed partial class ActivityGrain
             return Refused(refusal, Journal.Durable.State.Seats.Find(there.Id)!, who);
         }
 
-        await store.Write([.. Correction(there.Id, was, then), Registrants.Resent(there.Id, organisation, now)], Clock.Now(), cancellation);
         var corrected = who with { Details = then, Organisation = organisation };
-        return View(Journal.Durable, Journal.Durable.State.Seats.Find(there.Id)!, corrected) with { WasThere = true };
+        var stored = await StoreCorrection(command, who, corrected, [Registrants.Resent(there.Id, organisation, now)], cancellation);
+        return stored.Select(it => it with { WasThere = true });
     }
 
     private async Task<Refusal?> SeatCorrected(

@@ -1,7 +1,6 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
@@ -10,22 +9,22 @@ internal sealed partial class ActivityGrain
 {
     /// <summary>
     /// Registers somebody whom the organisation sends for the first time. Whoever has a seat already keeps that one. If somebody else registered them, and the
-    /// caller may not know or has an external id of its own, this becomes a repeated registration: it takes no seat, and ends with the first one.
+    /// caller may not know or has an external id of its own, this becomes a repeated registration, which takes no seat.
     /// </summary>
     private async Task<Outcome<RegistrationView>> EnterOnce(Command command, PersonId person, NewRegistration sent, CancellationToken cancellation)
     {
         async Task<Outcome<RegistrationView>> Once()
         {
             var same = sent.IsNamesake ? [] : await Namesakes(command.By, sent, cancellation);
-            if (await Known(command.By, person, sent, same, cancellation) is { } known)
+            var isWithinScopes = await WithinScopes(command.By, cancellation);
+            if (await Known(command, person, sent, [.. same.Where(it => isWithinScopes(it.Registration))], cancellation) is { } known)
             {
                 return known;
             }
 
-            var seats = Journal.Durable.State.Seats;
-            var first = same.Select(it => seats.First(it.Registration)).FirstOrDefault(it => it is { State: not RegistrationState.Cancelled })?.Id;
-            return await Register(
-                command, person, isForOther: true, sent, cancellation, sent.Details!.Email is null || first is not null ? null : Confirm, first);
+            var first = await FirstAmong(same.Select(it => it.Registration), command.By, cancellation);
+            var isConfirmed = sent.Details!.Email is not null && first is not { IsKnownToCaller: true };
+            return await Register(command, person, isForOther: true, sent, cancellation, isConfirmed ? Confirm : null, first);
         }
 
         // Somebody else can register the same person at this moment, or they sign up on the site.
@@ -34,9 +33,9 @@ internal sealed partial class ActivityGrain
 
     /// <summary>The registration of the same person that the caller knows of; null if there is none.</summary>
     private async Task<Outcome<RegistrationView>?> Known(
-        Caller by, PersonId person, NewRegistration sent, Registrant[] same, CancellationToken cancellation)
+        Command command, PersonId person, NewRegistration sent, Registrant[] same, CancellationToken cancellation)
     {
-        var (seats, externalId) = (Journal.Durable.State.Seats, sent.Details!.ExternalId);
+        var (by, seats, externalId) = (command.By, Journal.Durable.State.Seats, sent.Details!.ExternalId);
         bool IsActive(Registrant it) => seats.Find(it.Registration) is { State: not RegistrationState.Cancelled };
         if (same.FirstOrDefault(it => registrants.IsBy(by, it) && IsActive(it)) is { } own)
         {
@@ -55,12 +54,14 @@ internal sealed partial class ActivityGrain
             return null;
         }
 
-        var before = await BeforeJoining(by, cancellation);
-        var seen = same.Where(it => !before.Contains(it.Registration) && seats.Find(it.Registration) is { RepeatOf: null }).ToArray();
+        // To a key that only writes, its repeats are registrations like any other.
+        var (before, seesRepeats) = (await BeforeJoining(by, cancellation), ReadsParticipants(by));
+        var seen = same.Where(it => !before.Contains(it.Registration) && seats.Find(it.Registration) is { } one && !(seesRepeats && one.RepeatOf is not null))
+            .ToArray();
         if (externalId is not null)
         {
             return seen.FirstOrDefault(it => it.Details!.ExternalId is null && IsActive(it)) is { } without
-                ? await Identified(without, person, sent, cancellation) : null;
+                ? await Identified(command, without, person, sent, cancellation) : null;
         }
 
         var found = seen.FirstOrDefault(IsActive) ?? (sent is { IsListed: true, Again: false } ? seen.LastOrDefault() : null);
@@ -68,7 +69,8 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>Gives an external id to somebody who signed up on the site or was entered without one. What they wrote stays.</summary>
-    private async Task<Outcome<RegistrationView>> Identified(Registrant who, PersonId person, NewRegistration sent, CancellationToken cancellation)
+    private async Task<Outcome<RegistrationView>> Identified(
+        Command command, Registrant who, PersonId person, NewRegistration sent, CancellationToken cancellation)
     {
         var (was, to, there) = (who.Details!, sent.Details!, Journal.Durable.State.Seats.Find(who.Registration)!);
         if (sent.IdsMoved)
@@ -78,14 +80,11 @@ internal sealed partial class ActivityGrain
 
         var then = was with { Phone = was.Phone ?? to.Phone, Note = was.Note ?? to.Note, Answers = was.Answers ?? to.Answers, ExternalId = to.ExternalId };
         var organisation = who.Organisation ?? sent.Organisation;
-        await store.Write(
-            [
-                .. Correction(who.Registration, was, then),
-                Registrants.Resent(who.Registration, organisation, registrants.Sent(sent)),
-                Registrants.Identify(who.Registration, person, to.ExternalId!, PrivateLink.PersonOf(registrants.PrivateCode(who.Registration))),
-            ],
-            Clock.Now(), cancellation);
-        return View(Journal.Durable, there, who with { Details = then, Organisation = organisation }) with { WasThere = true };
+        var identify = registrants.Identify(who, person, to.ExternalId!, isMerged: there.EnteredWith is null);
+        var stored = await StoreCorrection(
+            command, who, who with { Details = then, Organisation = organisation },
+            [Registrants.Resent(who.Registration, organisation, registrants.Sent(sent)), .. identify], cancellation);
+        return stored.Select(it => it with { WasThere = true });
     }
 
     /// <summary>

@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// Partners that co-organise, such as a municipality, and the people whom they registered. They see what they sent. What the person or the organisers wrote is
-/// between those two.
+/// Partners that co-organise, such as a municipality, and keys that only write. They know the people whom they registered, and see what they sent. What the
+/// person or the organisers wrote is between those two.
 /// </summary>
 internal sealed partial class ActivityGrain
 {
@@ -27,6 +29,28 @@ internal sealed partial class ActivityGrain
             .OrderBy(it => it.Order).Take(limit).Select(it => View(durable, it) with { Details = AsSent(own[it.Id]) }).ToImmutableArray();
     }
 
+    private bool ReadsParticipants(Caller by) => ActivityViews.ReadsParticipants(by, Journal.Durable.State.Organisers);
+
+    /// <summary>True if the caller is a partner that co-organises, and its organisation registered the person.</summary>
+    private bool IsPartnerOf(Caller by, [NotNullWhen(true)] Registrant? who) =>
+        who is not null && Journal.Durable.State.IsCoOrganiser(by) && registrants.IsBy(by, who);
+
+    /// <summary>Which registrations the scopes of the caller's key let it know of: all, or without the permission to read those that it made.</summary>
+    private async Task<Func<RegistrationId, bool>> WithinScopes(Caller by, CancellationToken cancellation)
+    {
+        if (by.MayReadRegistrations())
+        {
+            return _ => true;
+        }
+
+        var entered = await registrants.EnteredBy(by, Journal.Stream, cancellation);
+        return id => Journal.Durable.State.Seats.Find(id) is { } found && entered.Includes(found);
+    }
+
+    /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
+    private static RegistrationView ForSender(Caller by, RegistrationView view, RegistrantDetails? sent) =>
+        view with { Details = sent, Organisation = by.MayReadRegistrations() ? view.Organisation : null };
+
     /// <summary>The details that nobody has changed since the partner sent them.</summary>
     private RegistrantDetails? AsSent(Registrant who) => who.Details is not { } it ? null
         : who.Sent?.Unchanged(it, registrants.Sent(new(default, 1, null, null, null, it))) ?? new(null, null, null, null, it.ExternalId);
@@ -40,18 +64,18 @@ internal sealed partial class ActivityGrain
             return outcome;
         }
 
-        if (!IsOrganiser(by))
+        if (!ReadsParticipants(by))
         {
             var known = it.Details is null ? null : outcome.Succeeded ? sent.Details
-                : await registrants.Of(it.Id, cancellation) is { } who ? AsSent(who) : null;
-            return outcome with { Value = it with { Details = known } };
+                : by.MayReadRegistrations() && await registrants.Of(it.Id, cancellation) is { } who ? AsSent(who) : null;
+            return outcome with { Value = ForSender(by, it, known) };
         }
 
-        return outcome.Succeeded && Journal.Durable.State.Seats.First(it.Id) is { } first && first.Id != it.Id
+        return outcome.Succeeded && Journal.Durable.State.Seats.First(it.Id) is { State: not RegistrationState.Cancelled } first && first.Id != it.Id
             && !(await BeforeJoining(by, cancellation)).Contains(first.Id)
             ? outcome with
             {
-                Value = WithRepeats(View(Journal.Durable, first, await registrants.Of(first.Id, cancellation)), await Repeats([first.Id], cancellation))
+                Value = WithRepeats(View(Journal.Durable, first, await registrants.Of(first.Id, cancellation)), await Repeats(by, [first.Id], cancellation))
                     with { WasThere = true },
             }
             : outcome;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Persons;
@@ -33,7 +34,9 @@ internal sealed partial class ActivityGrain
             return Journal.Durable.State.Hidden(command.By) ?? (isForOther ? ActivityRefusals.NoSuchPerson : ActivityRefusals.NeedsAPerson);
         }
 
-        return await OneAtATime(person, () => Register(command, person, isForOther, registration, cancellation));
+        return await OneAtATime(person, async () => await Register(
+            command, person, isForOther, registration, cancellation,
+            repeats: isForOther ? await FirstAmong(await registrants.Of(Id, person, cancellation), command.By, cancellation) : null));
     }
 
     public async Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation)
@@ -45,13 +48,13 @@ internal sealed partial class ActivityGrain
         }
 
         var found = Journal.Durable.State.Seats.Find(id)!;
-        if (who is null || !IsOrganiser(by))
+        if (who is null || !ReadsParticipants(by))
         {
-            return View(Journal.Durable, found) with { Details = who is not null && registrants.IsBy(by, who) ? AsSent(who) : null };
+            return View(Journal.Durable, found) with { Details = IsPartnerOf(by, who) ? AsSent(who) : null };
         }
 
         return WithRepeats(
-            View(Journal.Durable, found, await WithName(by, who, cancellation), await BeforeJoining(by, cancellation)), await Repeats([id], cancellation));
+            View(Journal.Durable, found, await WithName(by, who, cancellation), await BeforeJoining(by, cancellation)), await Repeats(by, [id], cancellation));
     }
 
     public async Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
@@ -68,7 +71,7 @@ internal sealed partial class ActivityGrain
         var page = of.Seats.After(last).Where(it => it.RepeatOf is null && (state is null || it.State == state)).Take(limit).ToArray();
         var known = await WithNames(by, await registrants.Of([.. page.Select(it => it.Id)], cancellation), cancellation);
         var before = await BeforeJoining(by, cancellation);
-        var again = await Repeats([.. page.Select(it => it.Id)], cancellation);
+        var again = await Repeats(by, [.. page.Select(it => it.Id)], cancellation);
         return page.Select(it => WithRepeats(View(durable, it, known.GetValueOrDefault(it.Id), before), again)).ToImmutableArray();
     }
 
@@ -81,13 +84,25 @@ internal sealed partial class ActivityGrain
         }
 
         var mine = await registrants.MadeBy(Id, by, cancellation);
-
-        // The private link shows everything that is stored with the registration. Programs with a key get the names as organisers only.
-        var known = by.Key is null ? await registrants.WithNames(await registrants.Of(mine, cancellation), cancellation)
-            : ImmutableDictionary<RegistrationId, Registrant>.Empty;
         var durable = Journal.Durable;
-        return mine.Select(durable.State.Seats.Find).OfType<Seating.Registration>().OrderByDescending(it => it.Order)
-            .Select(it => View(durable, it, known.GetValueOrDefault(it.Id))).ToImmutableArray();
+        var found = mine.Select(durable.State.Seats.Find).OfType<Seating.Registration>().OrderByDescending(it => it.Order).ToArray();
+        if (by.Key is not null)
+        {
+            // Programs with a key get the names as organisers only.
+            return found.Select(it => View(durable, it)).ToImmutableArray();
+        }
+
+        var known = await registrants.WithNames(await registrants.Of(mine, cancellation), cancellation);
+        var views = ImmutableArray.CreateBuilder<RegistrationView>();
+        foreach (var registration in found)
+        {
+            var who = known.GetValueOrDefault(registration.Id);
+            var view = who?.LinkOf(by) == LinkKind.Own ? View(durable, registration, registrants.ForOwnLink(who))
+                : View(durable, registration) with { IsSeatOnly = true };
+            views.Add(view with { IsMuted = await IsMuted(registration, cancellation) });
+        }
+
+        return views.ToImmutable();
     }
 
     public async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
@@ -165,10 +180,10 @@ internal sealed partial class ActivityGrain
     /// <param name="registration">The requested registration.</param>
     /// <param name="cancellation">Cancels the wait.</param>
     /// <param name="besides">An additional statement for the same transaction.</param>
-    /// <param name="repeatOf">The registration that the same person has already.</param>
+    /// <param name="repeats">The registration that the same person has already.</param>
     private async Task<Outcome<RegistrationView>> Register(
         Command command, PersonId person, bool isForOther, NewRegistration registration, CancellationToken cancellation,
-        Func<RegistrationId, Statement>? besides = null, RegistrationId? repeatOf = null)
+        Func<RegistrationId, Statement>? besides = null, FirstRegistration? repeats = null)
     {
         var (id, requested) = (registrants.Made(command), registration with { Person = isForOther ? person : null });
         var recorded = !isForOther ? registrants.Nobodys(command) : registration.Details is null ? command : registrants.WithoutNames(command);
@@ -178,24 +193,27 @@ internal sealed partial class ActivityGrain
                 : null))
         {
             Details = registration.Details, IsEntered = registration.Details is not null, MadeWith = isForOther ? null : command.By.Key,
-            Sent = registration.Details?.ExternalId is null || !isForOther ? null : registrants.Sent(registration),
-            Link = PrivateLink.PersonOf(registrants.PrivateCode(id)),
+            Sent = isForOther && registration.Details is { } sent && (sent.ExternalId is not null || !ReadsParticipants(command.By))
+                ? registrants.Sent(registration) : null,
+            Links = registrants.Links.First(id),
         };
+        var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
+        var isWithinScopes = await WithinScopes(command.By, cancellation);
         for (var attempts = 5; ; attempts--)
         {
             var all = (await registrants.Of(Id, person, cancellation)).Remove(id);
 
             // A credential that somebody else made for the person must not tell that they are registered, so only its own registrations count.
-            var earlier = isForOther ? all : (await registrants.MadeBy(Id, command.By, cancellation)).Remove(id);
+            var earlier = isForOther ? [.. all.Where(isWithinScopes)] : (await registrants.MadeBy(Id, command.By, cancellation)).Remove(id);
+            var remember = Registrants.Remember(Id, who, all.Length, isConcealed: repeats is { IsKnownToCaller: false });
             var outcome = await Record(
                 recorded,
-                it => it.Register(command.By, id, requested, earlier, Clock.Now(), repeatOf),
-                new([], [Registrants.Remember(Id, who, all.Length), .. besides is null ? [] : new[] { besides(id) }]) { NeedsNoHistory = true },
+                it => it.Register(command.By, id, requested, earlier, Clock.Now(), repeats),
+                new([], [remember, .. besides is null ? [] : new[] { besides(id) }]) { NeedsNoHistory = true },
                 cancellation);
             if (outcome.Succeeded || outcome.Refusal.Code != ActivityRefusals.ComingMeanwhile.Code || attempts == 1)
             {
-                return outcome.Select(
-                    it => View(it, it.State.Seats.Find(id)!, who.IsEntered ? who : null) with { PrivateCode = registrants.PrivateCode(id) });
+                return outcome.Select(it => View(it, it.State.Seats.Find(id)!, who.IsEntered ? who : null) with { PrivateCode = code });
             }
 
             // Another activation registered the same person after the look-up. Repeat it with the new state.
@@ -278,13 +296,14 @@ internal sealed partial class ActivityGrain
         }
 
         var who = await registrants.Of(id, cancellation);
-        if (!IsOrganiser(by) && !(await registrants.MadeBy(Id, by, cancellation)).Contains(id)
-            && !(Journal.Durable.State.IsCoOrganiser(by) && who is not null && registrants.IsBy(by, who)))
+        var isWithinScopes = (await WithinScopes(by, cancellation))(id);
+        if (isWithinScopes && (IsOrganiser(by) || IsPartnerOf(by, who)))
         {
-            return (null, ActivityRefusals.NoRegistration);
+            return (who, null);
         }
 
-        return IsOrganiser(by) || who is not null ? (who, null) : (null, ActivityRefusals.NoRegistration);
+        var isOwn = (await registrants.MadeBy(Id, by, cancellation)).Contains(id);
+        return isOwn && who is not null ? (who, null) : (null, ActivityRefusals.NoRegistration);
     }
 
     private async Task<Outcome<RegistrationView>> OfRegistrant(
@@ -296,7 +315,7 @@ internal sealed partial class ActivityGrain
             return refusal;
         }
 
-        var isOwn = who is not null && command.By.Person is { } person && (who.Person == person || who.Link == person);
+        var isOwn = who is not null && (who.Person == command.By.Person || who.LinkOf(command.By) is not null);
         var outcome = await Record(isOwn ? registrants.Nobodys(command) : command, it => decide(it, isOwn), extras ?? AppendExtras.None, cancellation);
         return outcome.Select(it => View(it, it.State.Seats.Find(id)!));
     }

@@ -1,15 +1,25 @@
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Callers;
+
 namespace NetworkBackend.Activities;
 
-/// <summary>People who are unsure whether it worked, and sign up again. They keep one seat.</summary>
+/// <summary>
+/// People who are unsure whether it worked, and sign up again. They keep one seat. Anybody can type their name, so whoever signs up must not learn of the first
+/// registration (docs/adr/0044-a-repeated-sign-up-looks-like-a-new-one.md).
+/// </summary>
 internal sealed partial class ActivityGrain
 {
     /// <summary>The registration that somebody has who signs up now; null if they have none.</summary>
-    private async Task<RegistrationId?> FirstOf(RegistrationId made, RegistrantDetails details, CancellationToken cancellation)
+    private async Task<FirstRegistration?> FirstOf(RegistrationId made, RegistrantDetails details, CancellationToken cancellation)
     {
-        var seats = Journal.Durable.State.Seats;
-        return (await registrants.ReachedBy(Id, details, cancellation)).Where(it => it.Registration != made && IsSamePerson(it.Details!, details))
-            .Select(it => seats.First(it.Registration)).FirstOrDefault(it => it is { State: not RegistrationState.Cancelled })?.Id;
+        var same = (await registrants.ReachedBy(Id, details, cancellation)).Where(it => it.Registration != made && IsSamePerson(it.Details!, details));
+        return await FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
     }
+
+    /// <summary>The registration with the seat, given those of one person; null if all have ended.</summary>
+    private async Task<FirstRegistration?> FirstAmong(IEnumerable<RegistrationId> ofPerson, Caller by, CancellationToken cancellation) =>
+        ofPerson.Select(Journal.Durable.State.Seats.First).FirstOrDefault(it => it is { State: not RegistrationState.Cancelled }) is { } first
+            ? new(first.Id, ReadsParticipants(by) && !(await BeforeJoining(by, cancellation)).Contains(first.Id)) : null;
 
     /// <summary>Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one address are the same.</summary>
     private static bool IsSamePerson(RegistrantDetails one, RegistrantDetails other)
@@ -22,17 +32,39 @@ internal sealed partial class ActivityGrain
     private static RegistrationView WithRepeats(RegistrationView first, ILookup<RegistrationId, RepeatedSignUp> repeats) =>
         first.IsFromBefore ? first : first with { Repeats = [.. repeats[first.Id]] };
 
-    /// <summary>What people sent who signed up again, by their first registration.</summary>
-    private async Task<ILookup<RegistrationId, RepeatedSignUp>> Repeats(IReadOnlyCollection<RegistrationId> of, CancellationToken cancellation)
+    /// <summary>What people sent who signed up again, by their first registration. For organisers.</summary>
+    private async Task<ILookup<RegistrationId, RepeatedSignUp>> Repeats(Caller by, IReadOnlyCollection<RegistrationId> of, CancellationToken cancellation)
     {
-        var seats = Journal.Durable.State.Seats;
-        var again = of.SelectMany(seats.RepeatsOf).ToArray();
+        var (seats, before) = (Journal.Durable.State.Seats, await BeforeJoining(by, cancellation));
+        var again = of.SelectMany(seats.RepeatsOf).Where(it => !before.Contains(it.Id)).ToArray();
         var known = await registrants.Of([.. again.Select(it => it.Id)], cancellation);
-        return again.ToLookup(it => it.RepeatOf!.Value, it => new RepeatedSignUp(
-            it.Party, known.GetValueOrDefault(it.Id)?.Details?.Note,
-            it.State == RegistrationState.Cancelled && seats.Find(it.RepeatOf!.Value) is { State: not RegistrationState.Cancelled })
+        return again.ToLookup(it => it.RepeatOf!.Value, it => Repeated(it, seats.First(it.Id)!, known.GetValueOrDefault(it.Id)?.Details));
+    }
+
+    private static RepeatedSignUp Repeated(Registration again, Registration first, RegistrantDetails? details)
+    {
+        var (hasEnded, hasFirstEnded) = (again.State == RegistrationState.Cancelled, first.State == RegistrationState.Cancelled);
+        return new(again.Party, details?.Note, IsCancelled: hasEnded && !hasFirstEnded)
         {
-            Answers = known.GetValueOrDefault(it.Id)?.Details?.Answers,
-        });
+            Answers = details?.Answers, LeftOver = hasFirstEnded && !hasEnded ? details : null,
+        };
+    }
+
+    /// <summary>
+    /// True if e-mails about a repeat would only confuse: the caller who made it knows of the first registration, or an earlier one has the same address. Only
+    /// addresses that were never changed count: two sign-ups with those are one person's also without a third that connects them, so that nothing is revealed.
+    /// </summary>
+    private async Task<bool> IsMuted(Registration registration, CancellationToken cancellation)
+    {
+        if (!registration.IsConcealed)
+        {
+            return registration.RepeatOf is not null;
+        }
+
+        var earlier = Journal.Durable.State.Seats.OfSamePerson(registration.Id).TakeWhile(it => it.Id != registration.Id)
+            .Where(it => it is { IsApparent: true, State: not RegistrationState.Cancelled }).Select(it => it.Id).ToArray();
+        var known = await registrants.Of([registration.Id, .. earlier], cancellation);
+        RegistrantDetails? Unchanged(RegistrationId id) => known.GetValueOrDefault(id) is { Links.Own.Salt: "" } who ? who.Details : null;
+        return Unchanged(registration.Id) is { } own && earlier.Any(it => Unchanged(it) is { } other && !Contact.HasOtherAddress(own, other));
     }
 }

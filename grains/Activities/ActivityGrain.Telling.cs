@@ -28,5 +28,5 @@ internal sealed partial class ActivityGrain
         : new([], SignUpMailer.Tell(With(RegistrationState.Attended), SignUpMail.Thanks, Clock.Now()));
 
     private IEnumerable<RegistrationId> With(params RegistrationState[] states) =>
-        Journal.Durable.State.Seats.All.Values.Where(it => it.RepeatOf is null && states.Contains(it.State)).Select(it => it.Id);
+        Journal.Durable.State.Seats.All.Values.Where(it => it.IsApparent && states.Contains(it.State)).Select(it => it.Id);
 }

@@ -32,17 +32,14 @@ internal sealed partial class ActivityGrain(
             return missing;
         }
 
-        if (await GrainFactory.IsClosed(activity.Owner, cancellation))
-        {
-            return CentreRefusals.Closed;
-        }
-
         activity = activity with
         {
             Profile = activity.Profile with { Picture = PictureOf(activity.Profile.Picture), Questions = activity.Profile.QuestionsAfter(null) },
         };
         var context = await ContextFor(activity.Profile, [.. activity.Organisers, activity.Owner], activity.Programme, cancellation);
-        return await Shown(command, it => it.Propose(command.By, activity, context, Clock.Now()), AppendExtras.None, cancellation);
+        return await UnlessClosed(
+            command, [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)],
+            it => it.Propose(command.By, activity, context, Clock.Now()), cancellation);
     }
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
@@ -87,11 +84,13 @@ internal sealed partial class ActivityGrain(
         }
 
         var context = await ContextFor(change.ProfileFrom(now), change.Organisers ?? [], change.Programme ?? [], cancellation);
-        return await Shown(command, it => it.Change(command.By, basedOn, change, context, Clock.Now()), AppendExtras.None, cancellation);
+        return await UnlessClosed(
+            command, [.. change.Organisers ?? [], .. (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id)],
+            it => it.Change(command.By, basedOn, change, context, Clock.Now()), cancellation);
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Shown(command, it => it.Accept(command.By, centre), AppendExtras.None, cancellation);
+        UnlessClosed(command, [centre], it => it.Accept(command.By, centre), cancellation);
 
     public Task<Outcome<ActivityView>> OfferDates(Command command, ImmutableArray<ActivityTime> dates, CancellationToken cancellation) =>
         Shown(command, it => it.OfferDates(command.By, dates), AppendExtras.None, cancellation);
@@ -104,13 +103,13 @@ internal sealed partial class ActivityGrain(
         Shown(command, it => it.Leave(command.By, centre), AppendExtras.None, cancellation);
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
-        Shown(command, it => it.Confirm(command.By, basedOn, Clock.Now()), AppendExtras.None, cancellation);
+        Begin(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation) =>
-        Shown(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), AppendExtras.None, cancellation);
+        Begin(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
 
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
-        Shown(command, it => it.Open(command.By, basedOn, Clock.Now()), AppendExtras.None, cancellation);
+        Begin(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
         Shown(command, it => it.Hold(command.By, basedOn, Clock.Now()), Thanks(), cancellation);
@@ -130,7 +129,9 @@ internal sealed partial class ActivityGrain(
         }
 
         var reason = WrittenText.Of("", written.Text.Trim());
-        Decision<ActivityEvent> Decide(Activity it) => it.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now());
+        var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Owner], command.By, cancellation);
+        Decision<ActivityEvent> Decide(Activity it) =>
+            it.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now()).UnlessClosed(closed, it.Joining);
         if (isDryRun)
         {
             var (before, decision) = (Journal.Durable.State, Decide(Journal.Durable.State));
@@ -185,7 +186,8 @@ internal sealed partial class ActivityGrain(
 
     private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
-        var concerned = before.Seats.All.Values.Where(it => it is { IsActive: true, RepeatOf: null })
+        var isExact = ActivityViews.ReadsParticipants(by, before.Organisers);
+        var concerned = before.Seats.All.Values.Where(it => it.IsActive && (isExact ? it.RepeatOf is null : it.IsApparent))
             .Select(it => (Was: it, Is: after.Seats.Find(it.Id)!)).ToArray();
         var changed = concerned.Where(it => (it.Was.State, it.Was.Mode) != (it.Is.State, it.Is.Mode)
             || (it.Is.ChooseUntil is not null && it.Is.ChooseUntil != it.Was.ChooseUntil)).ToArray();
@@ -203,6 +205,20 @@ internal sealed partial class ActivityGrain(
         await DispatchSoon(outcome, cancellation);
         var reason = outcome.Succeeded ? await Reason(outcome.Value.State, cancellation) : null;
         return outcome.Select(it => ActivityViews.Of(Id, it.State, reason, command.By));
+    }
+
+    private async Task<Outcome<ActivityView>> UnlessClosed(
+        Command command, OrganisationId[] named, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
+    {
+        var closed = await GrainFactory.ClosedAmong(named, command.By, cancellation);
+        return await Shown(command, it => decide(it).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
+    }
+
+    /// <summary>Makes the activity public, or opens it. A closed owner cannot, and co-organisers that were closed meanwhile are left behind.</summary>
+    private async Task<Outcome<ActivityView>> Begin(Command command, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
+    {
+        var closed = await GrainFactory.ClosedAmong(Journal.Durable.State.Organisers, command.By, cancellation);
+        return await Shown(command, it => it.WithoutClosed(decide(it), closed).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
     }
 
     /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>

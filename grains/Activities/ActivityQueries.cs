@@ -22,6 +22,7 @@ internal sealed class ActivityQueries(IReadModel readModel) : Grain, IActivityQu
         OrganisationId owner = new(row.Text("owner"));
         var (facts, others) = (JournalJson.Read<ActivityFacts>(row.Text("facts")), JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
         var isFull = by.MayReadFor(owner) || others.Parties.Any(by.MayReadFor);
+        var exactPools = ActivityViews.ReadsParticipants(by, others.Accepted.Prepend(owner)) ? row.TextOrNull("exact_pools") : null;
         return new(
             Id: new(row.Text("id")),
             Revision: (int)row.Long("revision"),
@@ -34,7 +35,7 @@ internal sealed class ActivityQueries(IReadModel readModel) : Grain, IActivityQu
             Period: facts.Times.Period,
             Programme: facts.Programme,
             Organisers: others.Shown(owner, isFull),
-            Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")),
+            Pools: JournalJson.Read<ImmutableArray<PoolView>>(exactPools ?? row.Text("pools")),
             Rules: JournalJson.Read<SeatRules>(row.Text("rules")),
             Reason: row.TextOrNull("reason"),
             Created: row.Time("created"),
@@ -91,7 +92,7 @@ internal sealed class ActivityListQuery
         Statement = where.Of(
             $"""
             SELECT a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.pools AS pools,
-              a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
+              a.exact_pools AS exact_pools, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
             FROM (SELECT l.dated, l.activity FROM activity_label l WHERE {where} ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value((long)limit)}) p
             JOIN activity_row a ON a.id = p.activity
             LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted

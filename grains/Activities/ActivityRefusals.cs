@@ -103,6 +103,8 @@ internal static class ActivityRefusals
         RefusalKind.Conflict, "registration.not_entered",
         "Organisers can only correct and erase registrations that they made by `name`. "
         + "Other registered people have a key or a private link, and do this themselves.");
+    public static Refusal SeatOnly { get; } = new(
+        RefusalKind.Forbidden, "registration.seat_only", "You see only the seat. Ask the organisers to correct the details, or for a certificate.");
     public static Refusal FromBefore { get; } = new(
         RefusalKind.Forbidden, "registration.from_before",
         "This person registered before your centre became an organiser. "

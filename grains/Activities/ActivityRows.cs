@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -19,23 +18,17 @@ internal static class ActivityRows
         IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
         {
             ActivityReshaped when happened.Before.IsPublic =>
-                happened.Before.Seats.All.Values.Where(it => it is { IsActive: true, RepeatOf: null }).Select(it => (it.Id, (string?)"activity.reshaped")),
+                happened.Before.Seats.All.Values.Where(it => it is { IsActive: true, IsApparent: true }).Select(it => (it.Id, (string?)"activity.reshaped")),
             SeatsChanged it => it.Changes
-                .Where(change => change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)?.RepeatOf is null)
+                .Where(change => change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.IsApparent)
                 .Select(change => (change.Registration, Type(change))),
             _ => [],
         };
         return notices.Where(it => it.Type is not null).GroupBy(it => it.Id).Select(it => Statement.Of($"""
-            INSERT INTO registration_notice (activity, registration, seq, type, at) VALUES ({happened.Id}, {it.Key.Value}, {EventPosition.OfThisEvent}, {it.Last().Type}, {happened.At})
+            INSERT INTO registration_notice (activity, registration, seq, type, at, concealed)
+            VALUES ({happened.Id}, {it.Key.Value}, {EventPosition.OfThisEvent}, {it.Last().Type}, {happened.At}, {happened.After.Seats.Find(it.Key)!.IsConcealed})
             """));
     }
-
-    /// <summary>The public view of the seat pools.</summary>
-    public static ImmutableArray<PoolView> Pools(Activity of) =>
-    [
-        .. of.Seats.Physical is { } physical ? new[] { View(AttendanceMode.Physical, physical, of.Counted?.Physical) } : [],
-        .. of.Seats.Digital is { } digital ? new[] { View(AttendanceMode.Digital, digital, of.Counted?.Digital) } : [],
-    ];
 
     /// <summary>The sort key of lists: the start time, or the start of the period.</summary>
     public static DateTimeOffset Dated(PlannedTime times) =>
@@ -49,24 +42,21 @@ internal static class ActivityRows
         _ => null,
     };
 
-    /// <summary>The head count, or the recorded attendance if that is higher.</summary>
-    public static int Attended(Pool? pool, int? counted) => Math.Max(pool?.Attended ?? 0, counted ?? 0);
-
-    private static PoolView View(AttendanceMode mode, Pool pool, int? counted) =>
-        new(mode, pool.Plan.Capacity, pool.Taken, pool.Offered, pool.Waiting, pool.Plan.Shares, Attended(pool, counted), pool.Reserved);
-
-    /// <summary>A registration updates two columns only, so that its cost does not depend on the activity's size.</summary>
+    /// <summary>A registration updates three columns only, so that its cost does not depend on the activity's size.</summary>
     private static Statement Row(AppliedEvent<Activity, ActivityEvent> it)
     {
-        var (after, pools) = (it.After, JournalJson.Write(Pools(it.After)));
+        var (after, pools, exact) = (it.After, JournalJson.Write(PoolViews.Public(it.After)), PoolViews.Exact(it.After));
+        var exactPools = exact.Any(pool => pool.Repeated > 0) ? JournalJson.Write(exact) : null;
         return it.Change is Registered or SeatsChanged
-            ? Statement.Of($"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {it.Id}")
+            ? Statement.Of($"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools}, exact_pools = {exactPools} WHERE id = {it.Id}")
             : Statement.Of($"""
-            INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash)
+            INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, exact_pools)
             VALUES ({it.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {JournalJson.Write(after.Facts)}, {after.Format.Word()},
-              {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)}, {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash})
+              {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)}, {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
+              {exactPools})
             ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, facts = excluded.facts, format = excluded.format, rules = excluded.rules,
-              others = excluded.others, pools = excluded.pools, dated = excluded.dated, changed = excluded.changed, sequence = excluded.sequence, reason_hash = excluded.reason_hash
+              others = excluded.others, pools = excluded.pools, dated = excluded.dated, changed = excluded.changed, sequence = excluded.sequence, reason_hash = excluded.reason_hash,
+              exact_pools = excluded.exact_pools
             """);
     }
 

@@ -1,13 +1,18 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>The views of an activity and its registrations, depending on the caller's permissions.</summary>
 internal static class ActivityViews
 {
+    /// <summary>True for editors of the organisers, unless their key's scopes hide participants. All others must not learn who comes.</summary>
+    public static bool ReadsParticipants(Caller by, IEnumerable<OrganisationId> organisers) => by.MayReadRegistrations() && organisers.Any(by.MayEditFor);
+
     public static ActivityView Of(ActivityId id, Activity of, string? reason, Caller by) => new(
         Id: id,
         Revision: of.Revision,
@@ -20,7 +25,7 @@ internal static class ActivityViews
         Period: of.Times.Period,
         Programme: of.Facts.Programme,
         Organisers: of.Others.Shown(of.Owner, of.Concerns(by)),
-        Pools: ActivityRows.Pools(of),
+        Pools: ReadsParticipants(by, of.Organisers) ? PoolViews.Exact(of) : PoolViews.Public(of),
         Rules: of.Rules,
         Reason: reason,
         Created: of.Created,
@@ -53,7 +58,6 @@ internal static class ActivityViews
         Organisation: who?.Organisation)
     {
         Details = who?.Details,
-        IsRepeated = it.RepeatOf is not null,
         Days = of.State.DaysOf(it),
         HasTooFewDays = it.State == RegistrationState.Attended && of.State.CannotCertify(it.Id) is not null,
         MustChoose = it.ChooseUntil is not null && (it.State == RegistrationState.Offered || of.State.Unanswered == Unanswered.Release),

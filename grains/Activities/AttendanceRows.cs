@@ -40,10 +40,12 @@ internal static class AttendanceRows
 
     private readonly record struct Counts(long TakenPhysical, long TakenDigital, long AttendedPhysical, long AttendedDigital)
     {
-        public static Counts Of(Activity of) => new(
-            Taken(of.Seats.Physical), Taken(of.Seats.Digital),
-            ActivityRows.Attended(of.Seats.Physical, of.Counted?.Physical), ActivityRows.Attended(of.Seats.Digital, of.Counted?.Digital));
-
-        private static long Taken(Pool? pool) => pool?.Taken ?? 0;
+        /// <summary>The figures are public, so they must agree with the activity's public numbers.</summary>
+        public static Counts Of(Activity of)
+        {
+            var pools = PoolViews.Public(of).ToDictionary(it => it.Mode);
+            var (physical, digital) = (pools.GetValueOrDefault(AttendanceMode.Physical), pools.GetValueOrDefault(AttendanceMode.Digital));
+            return new(physical?.Taken ?? 0, digital?.Taken ?? 0, physical?.Attended ?? 0, digital?.Attended ?? 0);
+        }
     }
 }

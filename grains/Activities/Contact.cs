@@ -56,6 +56,12 @@ internal static class Contact
         Note = it.Note?.Trim().ReplaceLineEndings("\n"),
     };
 
+    /// <summary>True if the e-mail address is another one, or was added or removed.</summary>
+    public static bool HasOtherAddress(RegistrantDetails was, RegistrantDetails now) => Address(was.Email ?? "") != Address(now.Email ?? "");
+
+    /// <summary>True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.</summary>
+    public static bool HasOtherNumber(RegistrantDetails was, RegistrantDetails now) => was.Phone is { } phone && Digits(phone) != Digits(now.Phone ?? "");
+
     /// <summary>The address or number in one form, however it was typed.</summary>
     public static string Normal(RegistrantDetails details) => details.Email is { } email ? Address(email) : Digits(details.Phone ?? "");
 

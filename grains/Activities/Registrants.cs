@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
@@ -26,14 +27,28 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
     /// <summary>The credential that registered the person; null if somebody else or a private link did.</summary>
     public KeyId? MadeWith { get; init; }
 
-    /// <summary>The person id that the private link stands for; null if there is no link yet.</summary>
-    public PersonId? Link { get; init; }
+    public StoredLinks Links { get; init; } = StoredLinks.None;
 
     /// <summary>True for a person without an API key. Their <see cref="Person"/> id exists only for this registration.</summary>
     public bool IsEntered { get; init; }
 
     /// <summary>What an organisation last sent about the person; null if none did, or before release 0.4.0.</summary>
     public SentParticipant? Sent { get; init; }
+
+    /// <summary>True if they signed up on the site, and an organiser's list has added to that.</summary>
+    public bool IsMerged { get; init; }
+
+    /// <summary>The private link that the caller has; null for none that works.</summary>
+    public LinkKind? LinkOf(Caller by) => by switch
+    {
+        not { Key: null, Person: not null } => null,
+        _ when by.Person == Links.Seat.Person => LinkKind.Seat,
+        _ when by.Person == Links.Own.Person => LinkKind.Own,
+
+        // Whoever signs up on the site has the person id of their first link.
+        _ when by.Person == Person && (!IsEntered || Links.Own.Salt.Length == 0) => LinkKind.Own,
+        _ => null,
+    };
 }
 
 /// <summary>A participant who cancelled and whose details are erased.</summary>
@@ -52,7 +67,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     private const string Yes = "yes";
 
-    private const string Columns = "registration, person, organisation, name, email, phone, note, food, overnight, transport, external, link, sent";
+    private const string Columns = "registration, person, organisation, name, email, phone, note, food, overnight, transport, external, sent, "
+        + "link, link_salt, seat_link, seat_salt, mails_seat_link, merged";
+
+    public PrivateLinks Links => field ??= new(Digest);
 
     /// <summary>The anonymous form of a command. Only this table links the registration to the caller.</summary>
     public Command Nobodys(Command command) => new(Caller.Public, Digest($"command\n{command.Id}"), command.Fingerprint);
@@ -66,10 +84,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public PersonId Entered(Command command, string? externalId) =>
         externalId is null ? new($"per-{Digest($"entered\n{command.Id}")[..32]}") : External(command.By, externalId);
 
-    /// <summary>The code in the private link to a registration. It is derived from the secret each time and stored nowhere.</summary>
-    public string PrivateCode(RegistrationId registration) => Digest($"link\n{registration.Value}")[..40];
-
-    /// <summary>The code in the link for the door. It is derived like <see cref="PrivateCode"/>.</summary>
+    /// <summary>The code in the link for the door. It is derived from the secret each time and stored nowhere.</summary>
     public string DoorCode(ActivityId activity, DoorKey door) => Digest($"door\n{activity}\n{door.Id}")[..32];
 
     /// <summary>The same command with a digest as fingerprint, so that the journal holds no names.</summary>
@@ -77,6 +92,10 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     /// <summary>What an organisation sent about a participant, for comparison when it sends them again.</summary>
     public SentParticipant Sent(NewRegistration it) => SentParticipant.Of(it, Digest);
+
+    /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
+    public Registrant ForOwnLink(Registrant who) => who is { IsMerged: true, Sent: { } sent, Details: { } details }
+        ? who with { Details = sent.Without(details, Sent(new(default, 1, null, null, null, details))), Organisation = null } : who;
 
     /// <summary>A digest of the name.</summary>
     public string NameOf(string name) => SentParticipant.NameOf(name, Digest);
@@ -115,6 +134,15 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public async Task<ImmutableArray<RegistrationId>> MadeBy(ActivityId activity, Caller by, CancellationToken cancellation) =>
         by.Person is not { } person ? []
             : [.. (await MadeWith(readModel, by, person, cancellation)).Where(it => it.Activity == activity).Select(it => it.Registration)];
+
+    /// <summary>The people whom the caller's key registered.</summary>
+    public Task<EnteredByKey> EnteredBy(Caller by, string activityStream, CancellationToken cancellation) =>
+        EnteredByKey.Of(readModel, by, activityStream, cancellation);
+
+    /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
+    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation) => (await readModel.Query(
+        new Statement($"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1", [activity.Value, Links.SaltOf(command)]),
+        View, cancellation)).FirstOrDefault();
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
     public Task<ImmutableArray<RegistrationId>> Of(ActivityId activity, PersonId person, CancellationToken cancellation) => readModel.Query(
@@ -185,10 +213,14 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         // People with a private link have no key. Its code stands for a person id of its own.
         if (by.Key is not { } key)
         {
-            var linked = await readModel.Query(
-                $"SELECT activity, registration, organisation FROM registrant WHERE link = {person.Value} ORDER BY activity, registration",
+            return await readModel.Query(
+                $"""
+                SELECT activity, registration, organisation FROM registrant WHERE link = {person.Value}
+                UNION SELECT activity, registration, organisation FROM registrant WHERE seat_link = {person.Value}
+                UNION SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} AND (name IS NULL OR link_salt = '')
+                ORDER BY activity, registration
+                """,
                 OfPerson, cancellation);
-            return [.. linked.Union(await Of(readModel, person, cancellation))];
         }
 
         var keys = await RegistrantKeys.Of(readModel, key, person, cancellation);
@@ -224,34 +256,40 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         row => new RegistrationNotice(row.Long("seq"), row.Text("type"), row.Time("at")), cancellation);
 
     /// <summary>Stores the registrant. Fails if the same person's number of registrations for the activity is no longer <paramref name="times"/>.</summary>
-    public static Statement Remember(ActivityId activity, Registrant who, int times) => Statement.Of(
+    public static Statement Remember(ActivityId activity, Registrant who, int times, bool isConcealed = false) => Statement.Of(
         $"""
-        INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, link, sent)
+        INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
+          link, seat_link, concealed)
         SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
           {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
-          {who.MadeWith?.Value ?? ""}, {who.Link?.Value}, {who.Sent?.ToString()}
+          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value}, {isConcealed}
         WHERE (SELECT COUNT(*) FROM registrant WHERE activity = {activity.Value} AND person = {who.Person.Value}) = {times}
         """,
         ActivityRefusals.ComingMeanwhile.Code);
 
-    /// <summary>Makes the private link valid for a registration of an earlier release.</summary>
-    public static Statement Join(RegistrationId registration, PersonId link) =>
-        Statement.Of($"UPDATE registrant SET link = {link.Value} WHERE registration = {registration.Value}");
-
-    /// <summary>Replaces the details of a registrant without an API key.</summary>
-    public static Statement Correct(RegistrationId registration, RegistrantDetails to) => Statement.Of(
+    /// <summary>
+    /// Replaces the details of a registrant without an API key. Fails if the links were replaced since <paramref name="who"/> was read: a wrong address would
+    /// come back, and get the new link.
+    /// </summary>
+    public static Statement Correct(Registrant who, RegistrantDetails to) => Statement.Of(
         $"""
         UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
-          food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport} WHERE registration = {registration.Value}
-        """) with { Erases = true };
+          food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport}
+        WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt}
+        """,
+        ActivityRefusals.ComingMeanwhile.Code) with { Erases = true };
 
     /// <summary>Remembers what an organisation sent again.</summary>
     public static Statement Resent(RegistrationId registration, OrganisationId? organisation, SentParticipant sent) => Statement.Of(
         $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}");
 
-    /// <summary>Gives an external id to a registrant without one. The private link stays valid.</summary>
-    public static Statement Identify(RegistrationId registration, PersonId person, string externalId, PersonId link) => Statement.Of(
-        $"UPDATE registrant SET person = {person.Value}, external = {externalId}, link = {link.Value} WHERE registration = {registration.Value}");
+    /// <summary>Gives an external id to a registrant without one. The private link stays valid, also where only the person id stood for it.</summary>
+    public ImmutableArray<Statement> Identify(Registrant who, PersonId person, string externalId, bool isMerged) =>
+    [
+        .. Links.Activate(who, LinkKind.Own),
+        Statement.Of(
+            $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {who.Registration.Value}"),
+    ];
 
     /// <summary>Erases the registrants of several registrations. Digests stay, so that the same list does not register them again.</summary>
     public static ImmutableArray<Statement> Forget(IReadOnlyCollection<RegistrationId> registrations) =>
@@ -301,7 +339,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         row.IdOrNull<OrganisationId>("organisation"))
     {
         IsEntered = row.TextOrNull("name") is not null,
-        Link = row.IdOrNull<PersonId>("link"),
+        IsMerged = row.Bool("merged"),
+        Links = new(
+            Own: new(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
+            Seat: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
+            Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own),
         Sent = SentParticipant.Parse(row.TextOrNull("sent")),
         Details = row.TextOrNull("name") is { } name
             ? new(name, row.TextOrNull("email"), row.TextOrNull("phone"), row.TextOrNull("note"), row.TextOrNull("external")) { Answers = Answers(row) } : null,

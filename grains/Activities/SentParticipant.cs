@@ -57,6 +57,16 @@ internal sealed record SentParticipant(
             : new(Food == now.Food ? it.Food : null, Overnight == now.Overnight ? it.Overnight : null, Transport == now.Transport ? it.Transport : null),
     };
 
+    /// <summary>The current details without what was sent. The name stays, and the address or number by which the person was recognised.</summary>
+    /// <param name="details">The current details.</param>
+    /// <param name="now">Their digests.</param>
+    public RegistrantDetails Without(RegistrantDetails details, SentParticipant now) => new(
+        details.Name, details.Email, Phone == now.Phone && details.Email is not null ? null : details.Phone, Note == now.Note ? null : details.Note, null)
+    {
+        Answers = details.Answers is not { } it ? null
+            : new(Food == now.Food ? null : it.Food, Overnight == now.Overnight ? null : it.Overnight, Transport == now.Transport ? null : it.Transport),
+    };
+
     /// <summary>The same for names that differ only in capital letters, spaces and hyphens.</summary>
     public static string NameOf(string name, Func<string, string> digest) => digest($"sent name\n{Fingerprint.Normal(name)}")[..Digits];
 

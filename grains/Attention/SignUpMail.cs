@@ -13,6 +13,9 @@ internal static class SignUpMail
     /// <summary>The type of the first message, which confirms the registration.</summary>
     public const string SignedUp = "registration.signed_up";
 
+    /// <summary>The type of the message with a link that replaces the earlier ones.</summary>
+    public const string NewLink = "registration.new_link";
+
     /// <summary>The type of the reminder on the day before.</summary>
     public const string Tomorrow = "activity.tomorrow";
 
@@ -38,11 +41,21 @@ internal static class SignUpMail
     public static bool IsTrue(string type, ActivityView activity, RegistrationView registration, DateTimeOffset now)
     {
         var isToCome = activity.State == ActivityState.Postponed || (activity.Ends ?? activity.Starts) is not { } end || end > now;
-        return !registration.IsRepeated && type == Thanks ? registration.State == RegistrationState.Attended
+        if (type == NewLink)
+        {
+            return true;
+        }
+
+        if (registration.IsMuted && type != SignedUp)
+        {
+            return false;
+        }
+
+        return type == Thanks ? registration.State == RegistrationState.Attended
             : TextOf(type) is not null ? registration.State is RegistrationState.Registered or RegistrationState.Attended
             : isToCome && type switch
         {
-            Tomorrow => !registration.IsRepeated && registration.State == RegistrationState.Registered
+            Tomorrow => registration.State == RegistrationState.Registered
                 && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full && activity.Starts > now,
             SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
             Offered => registration.State == RegistrationState.Offered,
@@ -67,8 +80,8 @@ internal static class SignUpMail
         var time = activity.Starts is { } starts ? Time(starts) : null;
         var (news, lead) = What(type, activity.State, registration.HasTooFewDays, isNynorsk);
 
-        // Many read nothing but the line in their list of e-mails.
-        var appointment = string.Join(", ", new[] { time is null ? "avtale" : $"avtale {time}", place }.OfType<string>());
+        // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the centre.
+        var appointment = $"{(time is null ? "avtale" : $"avtale {time}")}{(registration.Mode == AttendanceMode.Digital ? ", på nett" : "")}";
         var subject = news is null ? $"A{appointment[1..]}" : $"{news}: {appointment}";
         string[] text =
         [
@@ -90,6 +103,8 @@ internal static class SignUpMail
             _ when TextOf(type) is not null => ("Beskjed", In(
                 "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
                 "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:")),
+            (NewLink, _) => ("Ny lenke", In(
+                "Siden din har fått en ny lenke. Den gamle virker ikke mer:", "Sida di har fått ei ny lenke. Den gamle verkar ikkje meir:")),
             (Tomorrow, _) => (In("I morgen", "I morgon"), In(
                 "Husk avtalen i morgen. Kan du ikke komme, så si fra her:", "Hugs avtala i morgon. Kan du ikkje kome, så sei frå her:")),
             (Thanks, _) when hasNoCertificate => ("Takk", In(

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
-using NetworkBackend.Persons;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 
@@ -21,7 +20,7 @@ internal sealed class SignUpMailer(
     /// <summary>Sorts after all registrations.</summary>
     private const string AfterAll = "~";
 
-    /// <summary>Queues the message with the private link, in the transaction of the registration or of a corrected address.</summary>
+    /// <summary>Queues the message with the private link, in the transaction of the registration.</summary>
     public static Statement Confirm(RegistrationId registration, DateTimeOffset now) => MailQueue.Add(registration.Value, SignUpMail.SignedUp, now);
 
     /// <summary>Queues a message to several participants who have an e-mail address, in the transaction of its reason.</summary>
@@ -95,20 +94,19 @@ internal sealed class SignUpMailer(
     public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
     {
         RegistrationId id = new(mail.Recipient);
-        var found = await readModel.Query(
-            $"SELECT activity, email, person, link FROM registrant WHERE registration = {id.Value} AND email IS NOT NULL",
-            row => (Activity: new ActivityId(row.Text("activity")), Email: row.Text("email"), Person: new PersonId(row.Text("person")),
-                Link: row.IdOrNull<PersonId>("link")), cancellation);
-        if (found is not [var (of, email, person, known)])
+        var activities = await readModel.Query(
+            $"SELECT activity FROM registrant WHERE registration = {id.Value}", row => new ActivityId(row.Text("activity")), cancellation);
+
+        // The address and the link are read together, so that a new link never goes to the address before it.
+        if (activities is not [var of] || await registrants.Of(id, cancellation) is not { Details.Email: { } email } who)
         {
             return WrittenMail.Unneeded;
         }
 
-        var code = registrants.PrivateCode(id);
-        if (PrivateLink.PersonOf(code) is var link && link != person && link != known)
+        var code = registrants.Links.CurrentCode(who, who.Links.Mailed);
+        if (registrants.Links.Activate(who, who.Links.Mailed) is { Length: > 0 } activation)
         {
-            // An organiser of an earlier release entered this person, without a private link.
-            await store.Write([Registrants.Join(id, link)], clock.Now(), cancellation);
+            await store.Write([.. activation], clock.Now(), cancellation);
         }
 
         if ((await grains.Activity(of).Get(Caller.Public, cancellation)).Value is not { } activity

@@ -91,6 +91,10 @@ internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : 
         return [.. ids.Where(it => !there.Contains(it))];
     }
 
+    public Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation) => readModel.Query(
+        Statements.In("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)), row => new OrganisationId(row.Text("id")),
+        cancellation);
+
     public async Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
         Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation) =>
         by.MayReadFor(centre) ? await Notices(centre, after, limit, cancellation) : ConsultationRefusals.NoticesOfOthers;

@@ -1,11 +1,39 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>Asked before something new begins at a centre.</summary>
+/// <summary>A closed centre begins and joins nothing. It can still correct, end and leave what it has.</summary>
 internal static class ClosedCentres
 {
     /// <summary>True if the centre is closed; false for one that does not exist.</summary>
     public static async Task<bool> IsClosed(this IGrainFactory grains, OrganisationId centre, CancellationToken cancellation) =>
         (await grains.Centre(centre).Get(cancellation)).Value?.Closing is not null;
+
+    /// <summary>
+    /// The closed ones among the organisations that a command names. None for the installation itself, which only follows up what was allowed when it happened.
+    /// </summary>
+    public static async Task<ImmutableArray<OrganisationId>> ClosedAmong(
+        this IGrainFactory grains, IEnumerable<OrganisationId> organisations, Caller by, CancellationToken cancellation)
+    {
+        ImmutableArray<OrganisationId> named = [.. organisations.Where(it => !string.IsNullOrEmpty(it.Value)).Distinct()];
+        return named.IsEmpty || by is { IsOperator: true, Key: null, Person: null } ? [] : await grains.CentreQueries.Closed(named, cancellation);
+    }
+
+    /// <summary>Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so already, come first.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="closed">The closed centres.</param>
+    /// <param name="joining">The organisations that begin or join something with an event.</param>
+    public static Decision<TEvent> UnlessClosed<TEvent>(
+        this Decision<TEvent> decision, ImmutableArray<OrganisationId> closed, Func<TEvent, IEnumerable<OrganisationId>> joining)
+    {
+        var refused = decision.Events.IsDefault ? [] : decision.Events.SelectMany(joining).Intersect(closed).ToArray();
+        return refused.Length == 0 ? decision : CentreRefusals.Closed with
+        {
+            Detail = $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
+                + "Leave them out, or ask an operator to open them again.",
+        };
+    }
 }

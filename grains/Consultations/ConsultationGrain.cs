@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -24,7 +25,8 @@ internal sealed partial class ConsultationGrain(
     public async Task<Outcome<ConsultationView>> Discover(Command command, NewConsultation consultation, CancellationToken cancellation)
     {
         var facts = await Facts([consultation.Owner], cancellation);
-        return await Hearing(command, it => it.Discover(command.By, consultation, facts, Clock.Now()), cancellation);
+        var closed = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation);
+        return await Hearing(command, it => it.Discover(command.By, consultation, facts, Clock.Now()).UnlessClosed(closed, _ => closed), cancellation);
     }
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation) =>
@@ -39,7 +41,8 @@ internal sealed partial class ConsultationGrain(
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)
     {
         var coordinates = await Coordinates(command.By, cancellation);
-        return await Hearing(command, it => it.Open(command.By, Clock.Now(), coordinates), cancellation);
+        var closed = await GrainFactory.ClosedAmong(command.By.Organisation is { } opening ? [opening] : [], command.By, cancellation);
+        return await Hearing(command, it => it.Open(command.By, Clock.Now(), coordinates).UnlessClosed(closed, _ => closed), cancellation);
     }
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) => Hearing(command, it => it.Close(command.By), cancellation);
@@ -65,9 +68,10 @@ internal sealed partial class ConsultationGrain(
         }
 
         var sections = await Task.WhenAll(written.Select(it => findings.In(Id, it.Section!, it.Text!.Body)));
+        var closed = await GrainFactory.ClosedAmong([response.Lead, .. response.Centres], command.By, cancellation);
         return await Answer(
                 command,
-                it => it.Response.Begin(command.By, it, response, facts, [.. sections], Clock.Now()),
+                it => it.Response.Begin(command.By, it, response, facts, [.. sections], Clock.Now()).UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = [.. written.Select(section => section.Text!).DistinctBy(text => text.Hash)] },
                 cancellation);
     }
@@ -159,8 +163,14 @@ internal sealed partial class ConsultationGrain(
             IsDated = verdict.At is not null,
             Findings = words is null ? [] : await findings.In(Id, centre, words),
         };
+
+        // An operator can record a signature from before the centre was closed.
+        var signs = verdict is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
+        var closed = await GrainFactory.ClosedAmong(signs ? [centre] : [], command.By, cancellation);
         return await Answer(
-                command, it => it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
+                command,
+                it => it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+                    .UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = stored }, cancellation);
     }
 

@@ -71,14 +71,18 @@ internal sealed record Evaluation
     /// <param name="noTicket">Why the caller may not answer; null if they may.</param>
     /// <param name="answers">The answers.</param>
     /// <param name="now">The current time.</param>
-    public Decision<EvaluationEvent> Answer(ActivityStanding standing, Refusal? noTicket, ImmutableArray<GivenAnswer> answers, DateTimeOffset now) =>
-        standing switch
+    /// <param name="isRepeat">True if the person has answered with another sign-up.</param>
+    public Decision<EvaluationEvent> Answer(
+        ActivityStanding standing, Refusal? noTicket, ImmutableArray<GivenAnswer> answers, DateTimeOffset now, bool isRepeat = false) => standing switch
     {
         _ when Version == 0 => EvaluationRefusals.NotFound,
         _ when IsClosed || now >= Until => EvaluationRefusals.Closed,
         { HasBegun: false } => EvaluationRefusals.NotBegun,
         _ when noTicket is not null => noTicket,
         _ when answers.IsEmpty || answers.DistinctBy(it => it.Key).Count() != answers.Length || !answers.All(Fits) => EvaluationRefusals.NotAnswers,
+
+        // A refusal would tell whoever signed up in their name that the person was there.
+        _ when isRepeat => Decision.AlreadySo,
         _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
     };
 

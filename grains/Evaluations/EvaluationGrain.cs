@@ -19,7 +19,7 @@ internal sealed class EvaluationGrain(
     protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
 
     public Task<Outcome<EvaluationView>> Plan(Command command, int basedOn, EvaluationPlan plan, CancellationToken cancellation) =>
-        Shown(command, command.By, (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()), _ => AppendExtras.None, cancellation);
+        Shown(command, (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()), AppendExtras.None, cancellation);
 
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -32,7 +32,7 @@ internal sealed class EvaluationGrain(
 
     public async Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation)
     {
-        var outcome = await Shown(command, command.By, (it, standing) => it.MakeCodes(standing, count), _ => AppendExtras.None, cancellation);
+        var outcome = await Shown(command, (it, standing) => it.MakeCodes(standing, count), AppendExtras.None, cancellation);
         return outcome.Select(_ => tickets.Codes(Id, command, count));
     }
 
@@ -40,20 +40,26 @@ internal sealed class EvaluationGrain(
     {
         StoredText?[] texts = [.. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Of("", it.Text.Trim()))];
         ImmutableArray<GivenAnswer> given = [.. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash))];
-        string? Ticket(ActivityStanding standing) => code is not null ? tickets.Of(Id, code) : standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
-        var noTicket = code is null ? EvaluationRefusals.NotThere : EvaluationRefusals.NoSuchCode;
-        return await Shown(
-            tickets.Nobodys(command), command.By, (it, standing) => it.Answer(standing, Ticket(standing) is null ? noTicket : null, given, Clock.Now()),
-            standing => AppendExtras.None with
-            {
-                Texts = [.. texts.OfType<StoredText>().DistinctBy(it => it.Hash)],
-                Personal = Ticket(standing) is { } ticket ? [EvaluationTickets.Take(Id, ticket)] : [], NeedsNoHistory = true,
-            },
-            cancellation);
+        var found = await Standing(command.By, cancellation);
+        if (!found.Succeeded)
+        {
+            return found.Refusal;
+        }
+
+        var standing = found.Value;
+        var ticket = code is not null ? tickets.Of(Id, code) : standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
+        var noTicket = ticket is not null ? null : code is null ? EvaluationRefusals.NotThere : EvaluationRefusals.NoSuchCode;
+        var isRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation);
+        AppendExtras extras = new([.. texts.OfType<StoredText>().DistinctBy(it => it.Hash)], ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)])
+        {
+            NeedsNoHistory = true,
+        };
+        var outcome = await Record(tickets.Nobodys(command), it => it.Answer(standing, noTicket, given, Clock.Now(), isRepeat), extras, cancellation);
+        return outcome.Select(it => View(it.State, standing));
     }
 
     public Task<Outcome<EvaluationView>> Close(Command command, CancellationToken cancellation) =>
-        Shown(command, command.By, (it, standing) => it.Close(standing), _ => new([], [EvaluationTickets.Forget(Id)]), cancellation);
+        Shown(command, (it, standing) => it.Close(standing), new([], [EvaluationTickets.Forget(Id)]), cancellation);
 
     public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
     {
@@ -67,20 +73,19 @@ internal sealed class EvaluationGrain(
     protected override Task HandleDue(CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.Durable.Version}", "");
-        return Shown(command, Caller.System, (it, standing) => it.Due(standing, Clock.Now()), _ => new([], [EvaluationTickets.Forget(Id)], true), cancellation);
+        return Shown(command, (it, standing) => it.Due(standing, Clock.Now()), new([], [EvaluationTickets.Forget(Id)], true), cancellation);
     }
 
     private async Task<Outcome<EvaluationView>> Shown(
-        Command command, Caller by, Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide, Func<ActivityStanding, AppendExtras> extras,
-        CancellationToken cancellation)
+        Command command, Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide, AppendExtras extras, CancellationToken cancellation)
     {
-        var standing = await Standing(by, cancellation);
+        var standing = await Standing(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var outcome = await Record(command, it => decide(it, standing.Value), extras(standing.Value), cancellation);
+        var outcome = await Record(command, it => decide(it, standing.Value), extras, cancellation);
         return outcome.Select(it => View(it.State, standing.Value));
     }
 

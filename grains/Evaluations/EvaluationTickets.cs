@@ -11,7 +11,7 @@ namespace NetworkBackend.Evaluations;
 /// Lets each participant answer once, without a link between an answer and the person. A code contains its own proof of validity, so codes are not stored. Used
 /// codes and registrations are stored separately from the answers, and only until the evaluation closes (docs/adr/0019).
 /// </summary>
-internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants) : ISingleton
+internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel) : ISingleton
 {
     /// <summary>The alphabet of Crockford's Base32, which has no easily confused characters.</summary>
     private const string Letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -44,6 +44,13 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     /// fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
     public Command Nobodys(Command command) => registrants.Nobodys(command) with { Fingerprint = Digest($"evaluation answer\n{command.Fingerprint}") };
+
+    /// <summary>True if one of the registrations has answered.</summary>
+    public async Task<bool> HasAnswered(ActivityId activity, ImmutableArray<RegistrationId> registrations, CancellationToken cancellation) =>
+        !registrations.IsDefaultOrEmpty && !(await readModel.Query(
+            Statements.In(
+                "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN", registrations.Select(it => Of(activity, it)), activity.Value),
+            row => row.Text("ticket"), cancellation)).IsEmpty;
 
     /// <summary>Marks a ticket as used. Fails if it already was.</summary>
     public static Statement Take(ActivityId activity, string ticket) => Statement.Of(

@@ -57,10 +57,15 @@ internal sealed class FileQueries(IReadModel readModel, IEventStore store, TimeP
                     addresses.Select(it => it.Value), (long)PictureAudience.Everybody),
                 FileTables.Of, cancellation)).OrderByDescending(it => it.Number)];
 
+    public Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<FileId> ids, CancellationToken cancellation) => readModel.Query(
+        Statements.In("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
+        row => new FileProperties(new(row.Text("id")), row.Value<FileReading>("reading"), row.Text("authors"), row.Text("title")), cancellation);
+
     public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
         var found = (await readModel.Query(
-            Statements.In("SELECT id, body FROM file WHERE id IN", ids.Select(it => it.Value)), row => (Id: new FileId(row.Text("id")), Text: row.Text("body")),
+            Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
+            row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
             cancellation)).ToDictionary(it => it.Id, it => it.Text);
         return [.. ids.Select(it => found.GetValueOrDefault(it, ""))];
     }

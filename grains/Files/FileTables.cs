@@ -16,10 +16,10 @@ internal static class FileTables
         "f.id AS id, f.address AS address, f.number AS number, f.name AS name, f.media_type AS media_type, f.length AS length, f.hash AS hash";
 
     public static Statement Store(FileId id, FileDraft draft, ReplacedFile? replaced, DateTimeOffset at) => Statement.Of($"""
-        INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms)
+        INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
         VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0) + 1}, {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
           {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.Word()}, {draft.Text.Text},
-          {SearchTerms.OfFile(draft.Text.Text)})
+          {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
         """);
 
     public static AttachedFile Of(IRow row) => new(

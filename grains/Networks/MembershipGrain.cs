@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
@@ -26,7 +27,9 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     public async Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation)
     {
         var facts = await Facts(command.By, cancellation);
-        var outcome = await Record(command, it => it.Sync(facts, role, since, Oslo.DayOf(clock.GetUtcNow())), AppendExtras.Silent, cancellation);
+        var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
+        var outcome = await Record(
+            command, it => it.Sync(facts, role, since, Oslo.DayOf(clock.GetUtcNow())).UnlessClosed(closed, Joining), AppendExtras.Silent, cancellation);
         var (result, then) = outcome switch
         {
             { Succeeded: false } => (SyncResult.Refused, Journal.Durable.State),
@@ -43,8 +46,12 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         Command command, Func<Membership, MembershipContext, Decision<MembershipEvent>> decide, CancellationToken cancellation)
     {
         var facts = await Facts(command.By, cancellation);
-        return (await Record(command, it => decide(it, facts), AppendExtras.None, cancellation)).Select(it => it.State.View(Network, Member, it.Version));
+        var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
+        var outcome = await Record(command, it => decide(it, facts).UnlessClosed(closed, Joining), AppendExtras.None, cancellation);
+        return outcome.Select(it => it.State.View(Network, Member, it.Version));
     }
+
+    private IEnumerable<OrganisationId> Joining(MembershipEvent change) => change is MemberInvited or MemberApplied or MembershipAgreed ? [Member] : [];
 
     /// <summary>The result recorded at a position and the state after it, so that a repeated request returns the same.</summary>
     private async Task<(SyncResult Result, Membership Then)> Recorded(long position, bool isOperator, CancellationToken cancellation)

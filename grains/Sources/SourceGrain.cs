@@ -60,7 +60,8 @@ internal sealed partial class SourceGrain(
             : PollRecords.Put(
             Id, await records.Read(Id, cancellation) with { Next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now()), Failures = 0,
                 Push = null });
-        return await Record(command, it => it.Change(command.By, change), soon, cancellation);
+        var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Centre], command.By, cancellation);
+        return await Record(command, it => it.Change(command.By, change).UnlessClosed(closed, one => one is SourceResumed ? closed : []), soon, cancellation);
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>

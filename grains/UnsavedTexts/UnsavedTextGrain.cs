@@ -55,10 +55,15 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
 
         var fields = JsonSerializer.Serialize(text.Fields);
         var now = clock.GetUtcNow();
+
+        // The role can have ended since the request began, or the person was erased. Their texts are gone then, and this one must not stay.
         var keep = Statement.Of($"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-            VALUES ({owner}, {form}, {number}, {by.Person?.Value}, {organisation?.Value}, {text.Page}, {text.Title}, {fields}, {text.Version}, {now}, FALSE,
-              FALSE)
+            SELECT {owner}, {form}, {number}, {by.Person?.Value}, {organisation?.Value}, {text.Page}, {text.Title}, {fields}, {text.Version}, {now},
+              FALSE, FALSE
+            WHERE NOT EXISTS (
+              SELECT 1 FROM person p WHERE p.id = {by.Person?.Value ?? ""} AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
+                SELECT 1 FROM authority_row a WHERE a.person = p.id AND a.organisation = {organisation?.Value ?? ""}))))
             ON CONFLICT (owner, form, number) DO UPDATE
             SET page = excluded.page, title = excluded.title, fields = excluded.fields, version = excluded.version, at = excluded.at
             WHERE NOT unsaved_text.ended AND unsaved_text.version < excluded.version
@@ -75,13 +80,17 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
             return;
         }
 
+        // The text of a saved form can have a name that the form has just erased everywhere else.
+        var erases = why == EndOfText.Discarded || (why == EndOfText.Saved && !(await readModel.Query(
+            $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''", row => row.Long("version"), cancellation)).IsEmpty);
+
         // The row stays without the text, and refuses what arrives late.
         var now = clock.GetUtcNow();
         var end = Statement.Of($"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
             VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why != EndOfText.Moved})
             ON CONFLICT (owner, form, number) DO UPDATE SET page = '', title = '', fields = '[]', at = excluded.at, ended = TRUE, finished = excluded.finished
-            """) with { Erases = why == EndOfText.Discarded };
+            """) with { Erases = erases };
         await store.Write([end, .. Without(owner, of.Form, continued)], now, cancellation);
     }
 

@@ -82,6 +82,16 @@ internal sealed partial record Update
         }
     }
 
+    /// <summary>The centres that begin or join something with an event. One that has accepted can confirm a correction.</summary>
+    public IEnumerable<OrganisationId> Joining(UpdateEvent change) => change switch
+    {
+        UpdateDrafted it => [it.Owner],
+        CentresInvited it => it.Centres,
+        ConsentGiven { Consent: ConsentState.Accepted } it when !Accepted.Contains(it.Centre) => [it.Centre],
+        UpdatePublished or PublicationScheduled => [Owner],
+        _ => [],
+    };
+
     public Decision<UpdateEvent> TakeBack(UpdateViewer who, OrganisationId centre) =>
         (ForOwner(who), State, Others.Of(centre)) switch
         {

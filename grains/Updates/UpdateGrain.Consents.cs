@@ -17,7 +17,7 @@ internal sealed partial class UpdateGrain
             : version >= now.Version ? now.State.Writings
             : (await Journal.StateAt(version, cancellation)).Writings;
         var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.Salted(answer.Comment.Trim());
-        return await Record(command, (it, who) => it.Answer(who, answer.Centre, answer.Answer, read, comment?.Hash),
+        return await UnlessClosed(command, [answer.Centre], (it, who) => it.Answer(who, answer.Centre, answer.Answer, read, comment?.Hash),
             AppendExtras.None with { Texts = comment is null ? [] : [comment] }, cancellation);
     }
 

@@ -55,8 +55,8 @@ internal sealed partial class UpdateGrain
             : new([.. stored, reason], [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]);
 
         var isOld = false;
-        var outcome = await Record(
-            command,
+        var outcome = await UnlessClosed(
+            command, change.Invite ?? [],
             (it, who) =>
             {
                 isOld = (attached is not null && it.Said.Attached != before.Said.Attached) || (replaced is not null && it.Writings != writings);

@@ -26,11 +26,6 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
     {
-        if (await GrainFactory.IsClosed(draft.Owner, cancellation))
-        {
-            return CentreRefusals.Closed;
-        }
-
         var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
         var quoted = draft.Source is { } source ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
             : null;
@@ -52,7 +47,8 @@ internal sealed partial class UpdateGrain(
             LacksFile = files.Length < draft.Files.Distinct().Count(),
         };
         var (said, stored) = UpdateTexts.Of(draft.Content);
-        return await Record(command, (it, who) => it.Draft(who, draft, said, facts, Clock.Now(), quoted?.Value?.Source),
+        return await UnlessClosed(
+            command, [draft.Owner, .. draft.Invite], (it, who) => it.Draft(who, draft, said, facts, Clock.Now(), quoted?.Value?.Source),
             AppendExtras.None with { Texts = stored }, cancellation);
     }
 
@@ -84,11 +80,11 @@ internal sealed partial class UpdateGrain(
     {
         // Networks that a concurrent change adds are checked by that change.
         var facts = await lookup.Facts(Journal.Durable.State.Owner, [], Journal.Durable.State.Said.Networks, cancellation);
-        return await Record(command, (it, who) => it.Publish(who, facts, Clock.Now()), AppendExtras.None, cancellation);
+        return await UnlessClosed(command, [Journal.Durable.State.Owner], (it, who) => it.Publish(who, facts, Clock.Now()), AppendExtras.None, cancellation);
     }
 
     public Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation) =>
-        Record(command, (it, who) => it.Schedule(who, at, Clock.Now()), AppendExtras.None, cancellation);
+        UnlessClosed(command, [Journal.Durable.State.Owner], (it, who) => it.Schedule(who, at, Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation) =>
         Record(command, (it, who) => it.Unschedule(who), AppendExtras.None, cancellation);
@@ -225,6 +221,14 @@ internal sealed partial class UpdateGrain(
                 return who;
             }
         }
+    }
+
+    private async Task<Outcome<UpdateView>> UnlessClosed(
+        Command command, ImmutableArray<OrganisationId> named, Func<Update, UpdateViewer, Decision<UpdateEvent>> decide, AppendExtras extras,
+        CancellationToken cancellation)
+    {
+        var closed = await GrainFactory.ClosedAmong(named, command.By, cancellation);
+        return await Record(command, (it, who) => decide(it, who).UnlessClosed(closed, it.Joining), extras, cancellation);
     }
 
     private async Task<Outcome<UpdateView>> Record(

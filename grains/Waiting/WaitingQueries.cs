@@ -142,8 +142,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
     {
         var now = clock.GetUtcNow();
         ActivityFilter filter = new(centre, null, null, null, now - longestPeriod, null) { States = toCome, IsSoonestFirst = true };
+        var editor = staff with { Role = Role.Editor }; // for the exact number of offered seats
         var all = await All<ActivityView>(
-            last => GrainFactory.ActivityQueries.List(staff, filter, last is null ? null : new(last.Dated, last.Id), AtOnce, cancellation));
+            last => GrainFactory.ActivityQueries.List(editor, filter, last is null ? null : new(last.Dated, last.Id), AtOnce, cancellation));
         var ahead = all.Where(it => !(it.Starts <= now)).ToArray();
         return
         [

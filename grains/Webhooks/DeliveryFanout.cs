@@ -85,7 +85,7 @@ internal sealed class DeliveryFanout(IEventStore store, IReadModel readModel, Ti
                 SELECT w.id, {prefix} || n.seq || '-' || n.registration, n.seq, n.type, 'registration', n.activity || '/' || n.registration, 0, n.at, {false}, {nameof(DeliveryState.Pending)}, {now}, 0, {now}
                 FROM registration_notice n JOIN activity_label l ON l.activity = n.activity AND l.kind IN ('centre', 'unlisted') JOIN webhook_row w ON w.organisation = l.value
                   JOIN webhook_type t ON t.webhook = w.id AND t.type IN (n.type, {WebhookDefinition.AllTypes})
-                WHERE n.seq > {from} AND n.seq <= {to} AND n.type LIKE 'registration.%' AND w.active = {true} AND w.since < n.seq
+                WHERE n.seq > {from} AND n.seq <= {to} AND n.type LIKE 'registration.%' AND w.active = {true} AND w.since < n.seq AND NOT n.concealed
                 ON CONFLICT DO NOTHING
                 """),
             Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Seats} AND seq < {to}"));

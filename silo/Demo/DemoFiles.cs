@@ -20,7 +20,7 @@ internal sealed class DemoFiles(IGrainFactory grains)
             FileId id = new($"fil-demo{Path.GetFileNameWithoutExtension(name).Replace("-", "", StringComparison.Ordinal)}");
             var path = Path.Combine(folder, name);
             var text = await File.ReadAllTextAsync(Path.ChangeExtension(path, ".txt"), cancellation);
-            FileIntake intake = new(grains, (_, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
+            FileIntake intake = new(grains, (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
             await using var content = File.OpenRead(path);
             var file = await intake.Receive(
                 name, (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), cancellation);

@@ -70,7 +70,7 @@ internal static class FileCosts
     private static async Task Store(RunningSilo silo, string name, byte[] content)
     {
         "%PDF-"u8.CopyTo(content);
-        FileIntake intake = new(silo.Grains, (_, _, _, _) => Task.FromResult(FileText.None));
+        FileIntake intake = new(silo.Grains, (_, _, _, _, _) => Task.FromResult(FileText.None));
         using MemoryStream stream = new(content);
         var file = await intake.Receive(
             $"{name}.pdf", (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), none);

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.PersonalData;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Desk.PersonalData;
 
 namespace NetworkBackend.Web.Desk;
@@ -29,7 +30,9 @@ internal sealed partial class DeskPages
         var findings = form is null ? [] : await grains.PublicationCheck.Find(
             new(it.Organisation, [.. form.Texts.Select(text => text.Text)], form.Before, [.. PersonalDataQuestion.ConfirmedIn(it.Form)]),
             cancellation);
-        if (findings.IsEmpty)
+        var seen = PersonalDataQuestion.ConfirmedIn(it.Form).Concat(it.Form[FileUploads.Shown]).ToHashSet();
+        ImmutableArray<NotableFile> files = [.. (form?.NotableFiles ?? []).Where(file => !seen.Contains(file.Properties.Id.Value))];
+        if (findings.IsEmpty && files.IsEmpty)
         {
             return await Handle(page, it, cancellation);
         }
@@ -46,7 +49,8 @@ internal sealed partial class DeskPages
         }
 
         await unsaved.Keep(it, null, cancellation);
-        PersonalDataQuestion question = new(it.Path, [.. it.Form], [.. Marked(form!.Texts, findings)], [.. findings.Select(finding => finding.Id).Distinct()]);
+        ImmutableArray<string> asked = [.. findings.Select(finding => finding.Id).Distinct(), .. files.Select(file => file.Properties.Id.Value)];
+        PersonalDataQuestion question = new(it.Path, [.. it.Form], [.. Marked(form!.Texts, findings)], asked) { Files = files };
         return (await renderer.Desk<PersonalDataPage>(it.At, question)) with { Status = StatusCodes.Status422UnprocessableEntity };
     }
 

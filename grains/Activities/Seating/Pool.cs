@@ -64,6 +64,9 @@ internal sealed record Pool
     /// <summary>True if more seats are held than exist.</summary>
     public bool IsOverfull => Free(Everybody) < 0;
 
+    /// <summary>Of an apparent pool: the seats that concealed repeats seem to have, and that other people really have.</summary>
+    public int GivenTwice(Pool exact) => Math.Min(0, exact.Free(Everybody)) - Math.Min(0, Free(Everybody));
+
     /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
     public bool TakesFromAll(Registration who) => ShareOf(who) is var share && Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Keys;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Activities.Seating;
@@ -26,12 +27,20 @@ internal sealed record Registration(
     /// <summary>When it was cancelled; null if it was not, or before release 0.4.0.</summary>
     public DateTimeOffset? Left { get; init; }
 
-    /// <summary>
-    /// The registration that the same person has already; null for everybody else. A repeated one takes no seats, and shows what it would show a newcomer:
-    /// otherwise anybody could find out who comes, with their name and address.
-    /// </summary>
+    /// <summary>The registration that the same person has already; null for everybody else. A repeated one takes no seats.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RegistrationId? RepeatOf { get; init; }
+
+    /// <summary>
+    /// True for a repeated registration whose maker must not learn that it is one: anybody can type a name and an address. It has the states that a newcomer
+    /// would have, counts in public numbers, and does not end with the first one.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsConcealed { get; init; }
+
+    /// <summary>The key that registered somebody else; null for own registrations, and before release 0.5.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public KeyId? EnteredWith { get; init; }
 
     /// <summary>The days on which they were there, in order, of an activity over several; null if none was recorded.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -62,4 +71,11 @@ internal sealed record Registration(
     /// <summary>True until the registration is cancelled or the registrant has attended.</summary>
     [JsonIgnore]
     public bool IsActive => State is not (RegistrationState.Cancelled or RegistrationState.Attended);
+
+    /// <summary>True if outsiders take it for a person of its own, so that it gets notifications like one.</summary>
+    [JsonIgnore]
+    public bool IsApparent => RepeatOf is null || IsConcealed;
+
+    /// <summary>The same registration as if nobody had signed up before it.</summary>
+    public Registration AsNewcomer() => this with { RepeatOf = null };
 }

@@ -56,11 +56,24 @@ internal sealed record Seats
 
     public Pool? Of(AttendanceMode mode) => mode == AttendanceMode.Physical ? Physical : Digital;
 
-    /// <summary>The position on the waiting list, starting at 1; null if the registration does not wait.</summary>
-    public int? PlaceOf(Registration who) => who.State == RegistrationState.Waitlisted ? Of(who.Mode)?.PlaceOf(who.Order) : null;
+    /// <summary>
+    /// The pool as outsiders see it: with concealed repeats as newcomers. It can be overbooked, because they keep nobody out. The cost depends on their number.
+    /// </summary>
+    public Pool? Apparent(AttendanceMode mode) => Of(mode) is { } pool
+        ? Repeats.Select(it => All[it]).Where(it => it.IsConcealed && it.Mode == mode).Aggregate(pool, (so, it) => so.Enter(it.AsNewcomer())) : null;
+
+    /// <summary>The pool that decides whether a registration gets seats.</summary>
+    public Pool? Deciding(Registration who) => who.IsConcealed ? Apparent(who.Mode) : Of(who.Mode);
+
+    /// <summary>The position on the waiting list as outsiders count it, starting at 1; null if the registration does not wait.</summary>
+    public int? PlaceOf(Registration who) => who.State == RegistrationState.Waitlisted && Apparent(who.Mode) is { } apparent
+        ? apparent.PlaceOf(who.Order) + apparent.GivenTwice(Of(who.Mode)!) : null;
 
     /// <summary>The later registrations of the same person.</summary>
     public IEnumerable<Registration> RepeatsOf(RegistrationId first) => Repeats.Select(it => All[it]).Where(it => it.RepeatOf == first);
+
+    /// <summary>All registrations of the person who has this one, the first one first.</summary>
+    public IEnumerable<Registration> OfSamePerson(RegistrationId id) => First(id) is { } first ? RepeatsOf(first.Id).Prepend(first) : [];
 
     /// <summary>The registration of a person who has several: the first one, with the seat.</summary>
     public Registration? First(RegistrationId id) => Find(id) is { RepeatOf: { } first } ? Find(first) : Find(id);

@@ -39,12 +39,13 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private readonly Dictionary<string, string> names = [];
     private readonly List<IDisposable> visitors = [];
     private Receiver? receiver;
+    private string? replacedCode;
 
     internal ImmutableArray<Asking> Callers { get; private set; } = [];
 
     public async Task InitializeAsync()
     {
-        foreach (var centre in new[] { "home", "elsewhere", "declined" })
+        foreach (var centre in new[] { "home", "elsewhere", "declined", "left" })
         {
             names[centre] = await gateway.Centre();
         }
@@ -59,7 +60,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var (participant, left, key) = await Activity();
         await Corrected();
         await Others();
-        Callers = await Everybody(participant, left, key);
+        Callers = [.. await Everybody(participant, left, key), .. await WithLinks(), .. await Former()];
         await gateway.Begin($"/v1/activities/{names["activity"]}");
         (await gateway.Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)).IsStatus(200);
     }
@@ -222,15 +223,18 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         names["activity"] = await Made("/v1/activities", new
         {
             owner = names["home"], kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-            organisers = new[] { names["declined"] }, partners = new[] { new { id = names["partner"], role = "commissioner" } },
+            organisers = new[] { names["declined"], names["left"] }, partners = new[] { new { id = names["partner"], role = "commissioner" } },
             pools = new { physical = new { capacity = 10 } },
         });
         var there = $"/v1/activities/{names["activity"]}";
         (await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
+        (await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null)).IsStatus(200);
         (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"{there}/open", null, anyVersion)).IsStatus(200);
         (await seat.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
         using var participant = await SignUp("Perolav Strand", "perolav@senteret.example");
+        replacedCode = CodeOf(participant);
+        await participant.Press("Lag ny lenke");
         using var left = await SignUp("Olaug Vik", "olaug@senteret.example");
         await left.Press("Jeg kan ikke komme");
         names["registration"] = (await gateway.Operator.Get($"{there}/registrations")).Items.First(

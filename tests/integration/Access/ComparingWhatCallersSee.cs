@@ -23,6 +23,9 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     [Fact]
     public Task shows_each_secret_only_to_those_who_may_see_it() => Compare(table.Parts.Values.Select(it => it[0]));
 
+    [Fact]
+    public Task shows_each_link_what_its_kind_allows() => Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
+
     [Fact, Trait("Size", "long")]
     public Task shows_no_secret_in_any_other_place() => Compare(table.Rows);
 

@@ -1,5 +1,6 @@
 using System.Text;
 using NetworkBackend.Activities;
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Activities;
@@ -14,7 +15,8 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
-        object Gro(string name) => new { mode = "physical", name, email = "gro@example.org", externalId = "K-1" };
+        var address = gateway.Mailbox("gro");
+        object Gro(string name) => new { mode = "physical", name, email = address, externalId = "K-1" };
         var made = (await municipality.Post($"{there}/registrations", Gro("Gro Hansen"))).IsStatus(201);
         (await editor.Post($"{there}/registrations", new { mode = "physical", name = "Anne Berg", externalId = "K-1" })).IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
@@ -22,7 +24,7 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         Assert.Equal("Gro Hansen", Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString());
 
         // On her private page.
-        var link = PrivateLink.Of(made.Text("privateLink").Split('/')[^1]);
+        var link = PrivateLink.Of((await gateway.MailedLink(address)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
         Assert.True((await SendingPeopleWhoSignedUp.Grain(gateway, there).Correct(
             new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)).Succeeded);

@@ -301,8 +301,9 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task tells_a_key_that_only_writes_nothing_that_is_stored()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
-        var first = await Send(editor, there, new { mode = "physical", name = "Eva Dahl", note = "Rullestol", externalId = "1" });
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
+        var first = await Send(writer, there, Row("1", "Eva Dahl"));
+        (await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" })).IsStatus(200);
 
         var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
         var corrected = (await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })).IsStatus(200);

@@ -30,7 +30,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         [.. (await by.Post($"{there}/registrations/list", new { registrations })).IsStatus(200).Items];
 
     private async Task<int> Taken(string there) =>
-        (await gateway.Public.Get(there)).Json.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
+        (await gateway.Operator.Get(there)).Json.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
 
     [Fact]
     public async Task shows_the_organisers_what_somebody_says_who_signs_up_again()
@@ -109,6 +109,6 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             seen.GetProperty("status").GetInt32(), seen.GetProperty("registration").GetProperty("id").GetString()));
         (await editor.Post($"{there}/registrations/{listed}/cancel", null)).IsStatus(200);
         Assert.Equal(1, await Taken(there));
-        Assert.Equal(["cancelled", "registered"], (await municipality.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("state").GetString()));
+        Assert.Equal(["registered", "registered"], (await municipality.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("state").GetString()));
     }
 }

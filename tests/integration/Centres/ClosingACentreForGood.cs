@@ -35,6 +35,72 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task keeps_it_from_beginning_and_joining_anything()
+    {
+        var (closed, other, network) = (await gateway.Centre(), await gateway.Centre(), await gateway.Network());
+        var (former, editor, any) = (await gateway.PersonFor(closed, "leader"), await gateway.KeyFor(other, "leader"), ("If-Match", "*"));
+        var tomorrow = TestClock.Now.AddDays(1);
+        object Course(string owner, params string[] organisers) => new
+        {
+            owner, organisers, kind = "course", title = "Kurs", format = "digital", starts = tomorrow, ends = tomorrow.AddHours(1),
+            pools = new { digital = new { } },
+        };
+        async Task<string> Made(Client by, string path, object body) => $"{path}/{(await by.Post(path, body)).IsStatus(201).Text("id")}";
+        object Hearing(string owner) => new { owner, title = gateway.Name("NOU"), issuer = "Departementet", deadline = "2099-03-01T12:00" };
+        var (invitedTo, alone) = (await Made(editor, "/v1/activities", Course(other, closed)), await Made(editor, "/v1/activities", Course(other)));
+        var (proposal, draft) = (await Made(former, "/v1/activities", Course(closed)), await Made(former, "/v1/updates", Update(closed, "Utkast")));
+        var news = await Made(editor, "/v1/updates", RunningGateway.Drafted(other, invite: [closed]));
+        var (ownNews, hearing) = (await Made(editor, "/v1/updates", Update(other, "Egen")), await Made(editor, "/v1/consultations", Hearing(other)));
+        (await editor.Post($"{hearing}/open", null)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
+
+        var partners = new[] { new { id = closed, role = "co-organiser" } };
+        Assert.All(new[]
+        {
+            await editor.Post("/v1/activities", Course(other, closed)),
+            await editor.Patch(alone, new { organisers = new[] { closed } }, any),
+            await editor.Patch(alone, new { profile = new { kind = "course", title = "Kurs", partners } }, any),
+            await former.Post($"{invitedTo}/organisers/{closed}/accept", null),
+            await former.Post($"{proposal}/confirm", null, any),
+            await editor.Post("/v1/updates", RunningGateway.Drafted(other, invite: [closed])),
+            await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, any),
+            await former.Post($"{news}/consents/{closed}", new { answer = "accept" }),
+            await former.Post($"{draft}/publish", null, any),
+            await former.Post("/v1/consultations", Hearing(closed)),
+            await editor.Post($"{hearing}/response", new
+            {
+                lead = other, centres = new[] { closed }, quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+                sections = new[] { new { title = "En", text = "Tekst." } },
+            }),
+            await former.Post($"/v1/networks/{network}/applications", new { member = closed, role = "member" }),
+        }, it => it.IsProblem(409, "centre.closed"));
+
+        // What it has can be changed and left.
+        (await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, any)).IsStatus(200);
+        (await former.Post($"{invitedTo}/organisers/{closed}/leave", null)).IsStatus(200);
+        (await former.Post($"{news}/consents/{closed}", new { answer = "decline" })).IsStatus(200);
+    }
+
+    [Fact]
+    public async Task takes_it_off_a_proposal_that_it_had_accepted_before_people_can_sign_up()
+    {
+        var (closed, owner, any) = (await gateway.Centre(), await gateway.Centre(), ("If-Match", "*"));
+        var (former, editor, tomorrow) = (await gateway.KeyFor(closed, "editor"), await gateway.KeyFor(owner, "editor"), TestClock.Now.AddDays(1));
+        var proposed = await editor.Post("/v1/activities", new
+        {
+            owner, organisers = new[] { closed }, kind = "course", title = "Kurs", format = "digital", starts = tomorrow, ends = tomorrow.AddHours(1),
+            pools = new { digital = new { } },
+        });
+        var there = $"/v1/activities/{proposed.Text("id")}";
+        (await former.Post($"{there}/organisers/{closed}/accept", null)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
+
+        (await editor.Post($"{there}/confirm", null, any)).IsStatus(200);
+
+        (await former.Get($"{there}/registrations")).IsProblem(403, "registration.not_organiser");
+    }
+
+    [Fact]
     public async Task is_refused_while_people_would_come_to_a_group_there()
     {
         var centre = await gateway.Centre();

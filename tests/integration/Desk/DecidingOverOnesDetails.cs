@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
@@ -115,7 +116,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
         var offer = gateway.Post.Sent.Last(it => it.Address == address);
-        Assert.Equal("Ledig plass: avtale 19.1.2099 kl. 18.00, Hamar", offer.Subject);
+        Assert.Equal("Ledig plass: avtale 19.1.2099 kl. 18.00", offer.Subject);
         Assert.Contains("Si ja eller nei her", offer.Text, StringComparison.Ordinal);
 
         using Visitor eva = new(gateway.Public.Http.BaseAddress!);
@@ -148,9 +149,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
 
         await organiser.Press("Lagre endringen", ("epost", right));
         Assert.DoesNotContain("kom ikke fram", organiser.Text, StringComparison.Ordinal);
-        await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
-        await Waiting.Until(() => gateway.Post.Sent.Any(it => it.Address == right));
-        Assert.Contains(eva.Address.Split('?')[0], gateway.Post.Sent.Single(it => it.Address == right).Text, StringComparison.Ordinal);
+        Assert.Contains(right, await gateway.Behind(await gateway.MailedLink(right)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,12 +18,13 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/pamelding/{id}");
         await visitor.Press("Meld meg på", ("navn", "Ola"), ("kontakt", "912 34 567"));
-        var code = visitor.Address.Split('?')[0].Split('/')[^1];
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/folk");
-        Assert.DoesNotContain(code, organiser.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+        Assert.DoesNotContain($"/pamelding/{id}/", organiser.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
         await organiser.Press("Vis personens egen lenke");
-        Assert.EndsWith($"/pamelding/{id}/{code}", organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value"), StringComparison.Ordinal);
+        await visitor.Open(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!);
+        Assert.Contains("Du har plass", visitor.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("912 34 567", visitor.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
         var registration = organiser.Page.QuerySelector("[name=hvem]")!.GetAttribute("value");
         var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit");
         Assert.Contains($"saw the private link of {registration}", history.IsStatus(200).Json.ToString(), StringComparison.Ordinal);
@@ -34,6 +35,6 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         await joined.Open($"/desk/{later}/aktiviteter/{id}/folk");
         await joined.Press("Meld av", ("knapp", "privat"));
         Assert.Contains("Hvem kommer?", joined.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain(code, joined.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
+        Assert.DoesNotContain($"/pamelding/{id}/", joined.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
     }
 }

@@ -68,10 +68,7 @@ public class SigningUp(RunningGateway gateway)
         Assert.Contains("Du har plass", first.Text, StringComparison.Ordinal);
         await organiser.Open($"{path}/folk");
         Assert.Contains("Spør om plassen skal bli ledig", organiser.Text, StringComparison.Ordinal);
-
-        await first.Press("Slett meg");
-        await later.Open(later.Address);
-        Assert.DoesNotContain("Glutenfritt", later.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Glutenfritt", organiser.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -91,6 +88,7 @@ public class SigningUp(RunningGateway gateway)
     [Theory]
     [InlineData("lise@gmail", "Mente du lise@gmail.com?")]
     [InlineData("lise@senteret", "E-postadressen er ikke hel.")]
+    [InlineData("lise@senteret..no", "E-postadressen er ikke hel.")]
     public async Task says_what_an_address_lacks(string typed, string said)
     {
         var (organiser, _, activity) = await Open("2");
@@ -100,6 +98,25 @@ public class SigningUp(RunningGateway gateway)
 
         Assert.Contains(said, somebody.Page.QuerySelector("label .wrong")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(typed, somebody.Page.QuerySelector("[name=kontakt]")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task cleans_pasted_addresses_and_asks_staff_about_impossible_ones()
+    {
+        var (organiser, path, activity) = await Open("5");
+        using var disposed = organiser;
+        using var somebody = await SignUp(activity, "Lise", "mailto:lise@senteret.example");
+        var sent = await gateway.Operator.Post(
+            $"/v1/activities/{activity}/registrations", new { mode = "physical", name = "Åse", email = "Åse <aase@senteret.example>" });
+        Assert.Contains("Lise · lise@senteret.example", somebody.Text, StringComparison.Ordinal);
+        Assert.Equal("aase@senteret.example", sent.Text("email"));
+
+        await organiser.Open($"{path}/folk");
+        await organiser.Press("Legg til", ("navn", "Ola"), ("kontakt", "ola.@senteret.example"));
+        Assert.Equal((422, "ola.@senteret.example"), (organiser.Status, organiser.Page.QuerySelector("[name=kontakt]")!.GetAttribute("value")));
+        await organiser.Press("Lagre endringen", ("epost", "lise@senteret.e"), ("merknad", "Trenger tolk"));
+        Assert.Contains("E-postadressen er ikke hel.", organiser.Text, StringComparison.Ordinal);
+        Assert.Equal(["Trenger tolk", ""], organiser.Page.QuerySelectorAll("[name=merknad]").Select(it => it.TextContent.Trim()));
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using NetworkBackend.Files;
-using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
@@ -14,25 +13,34 @@ public class AttachingFiles(RunningGateway gateway)
     private const string Inside = "Kvitveisbedet er for 01019012480";
 
     [Theory, OnDatabases]
-    public async Task keeps_what_was_typed_asks_first_and_prints_an_address_that_lasts(DatabaseKind kind)
-    {
-        if (kind == DatabaseKind.Sqlite)
-        {
-            await Share(gateway);
-            return;
-        }
+    public Task keeps_what_was_typed_asks_first_and_prints_an_address_that_lasts(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, Share);
 
-        await using var database = await Databases.Fresh(kind);
-        GatewayOn other = new(database);
-        await other.InitializeAsync();
-        try
-        {
-            await Share(other);
-        }
-        finally
-        {
-            await other.DisposeAsync();
-        }
+    [Theory, OnDatabases]
+    public Task shows_the_author_before_publishing_and_hides_comments_from_the_search(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    {
+        using var writer = await Visitor.For(on, await on.Centre());
+        await writer.Follow("Skriv en sak");
+        var story = Papers.PdfWith("/Author (Kari Navngitt)", "/Subtype /Text /Contents (Kommentarordet)", "Brødtekstordet", Papers.Scan);
+        await writer.Press("Publiser", ("tittel-nb", "En historie"), ("tekst-nb", "Les den."), ("fil", File(story, "historie.pdf")));
+        Assert.Matches("(?s)Kan alle lese dette.*Kari Navngitt.*kan ikke lese alt", writer.Text);
+        Assert.Empty((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
+
+        // The form shows the name too, so that nobody is asked twice.
+        await writer.Press("Rett teksten");
+        Assert.Matches("(?s)Kari Navngitt.*kan ikke lese alt", writer.Text);
+        await writer.Press("Publiser");
+        Assert.Single((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
+        Assert.Empty((await on.Public.Get("/v1/search?q=kommentarordet")).Items);
+    });
+
+    [Fact]
+    public async Task asks_about_a_number_in_a_cell()
+    {
+        using var writer = await Visitor.For(gateway, await gateway.Centre());
+        await writer.Follow("Skriv en sak");
+        var list = Papers.Zip("xl/worksheets/sheet1.xml", "<row><c><v>1019012480</v></c></row>");
+        await writer.Press("Publiser", ("tittel-nb", "Liste"), ("tekst-nb", "Se fila."), ("fil", File(list, "liste.xlsx")));
+        Assert.Equal("01019012480", writer.Page.QuerySelector("mark")!.TextContent);
     }
 
     [Fact]
@@ -89,10 +97,4 @@ public class AttachingFiles(RunningGateway gateway)
     }
 
     private static NamedFile File(byte[] content, string name) => new(content, name);
-
-    /// <summary>A gateway of its own on a database of its own.</summary>
-    private sealed class GatewayOn(FreshDatabase database) : RunningGateway
-    {
-        protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
-    }
 }

@@ -82,7 +82,7 @@ public class KeepingFiles
 
     internal static async Task<FileId> Store(SiloHost silo, string id, string text, byte[] content, FileId? replaces = null)
     {
-        FileIntake intake = new(silo.Grains, (_, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
+        FileIntake intake = new(silo.Grains, (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
         using MemoryStream stream = new(content);
         var file = await intake.Receive($"{text}.pdf", (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, false, stop), none);
         Assert.True((await silo.Grains.File(new(id)).Store(By(id), file.ToDraft(Sagatun, replaces), none)).Succeeded);

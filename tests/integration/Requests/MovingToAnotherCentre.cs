@@ -1,6 +1,7 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
@@ -23,6 +24,7 @@ public class MovingToAnotherCentre
         await Type(silo, Kbt, "Sjøvettreglene");
 
         await Leave(silo);
+        await Type(silo, Sagatun, "Fjellvettreglene"); // it was on its way
 
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
         Assert.Equal(["unsaved_text"], await EveryTable.With(silo.Get<IDatabase>(), "Sjøvettreglene"));
@@ -37,7 +39,7 @@ public class MovingToAnotherCentre
         var key = silo.Grains.ApiKey(new("key-moving0000"));
         Assert.True((await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default)).Succeeded);
         await Leave(silo);
-        await Type(silo, Sagatun, "Fjellvettreglene"); // as an earlier release left it
+        await KeepAsEarlierReleasesDid(silo);
         await Type(silo, Kbt, "Sjøvettreglene");
 
         var own = (await silo.Grains.Person(eva).Export(At(Kbt), long.MaxValue, 10, default)).Value!;
@@ -57,6 +59,17 @@ public class MovingToAnotherCentre
 
     private static async Task Leave(SiloHost silo) =>
         Assert.True((await silo.Grains.Person(eva).Revoke(ByOperator("leave"), Sagatun, default)).Succeeded);
+
+    /// <summary>They kept a text when the role ended.</summary>
+    private static Task KeepAsEarlierReleasesDid(SiloHost silo)
+    {
+        var now = silo.Get<TimeProvider>().GetUtcNow();
+        var text = Statement.Of($"""
+            INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
+            VALUES ('earlier', '/form', '1', {eva.Value}, {Sagatun.Value}, '/desk', 'Fjellvettreglene', '[]', 1, {now}, FALSE, FALSE)
+            """);
+        return silo.Get<IEventStore>().Write([text], now, default);
+    }
 
     private static async Task Type(SiloHost silo, OrganisationId centre, string text) => Assert.True(await silo.Grains.UnsavedTexts.Keep(
         At(centre), centre, new(new("/form", "1"), $"/desk/{centre}", text, 1, default, [new("tekst", [text], null)]), null, default));

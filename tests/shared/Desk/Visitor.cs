@@ -58,6 +58,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
             .Text("key");
     }
 
+    /// <summary>The cookies, as a request for this path has them.</summary>
+    public string CookiesFor(string path) => cookies.GetCookieHeader(new(addresses[0], path));
+
     public Task Open(string path) => Send(new(HttpMethod.Get, path));
 
     public Task Follow(string link) =>

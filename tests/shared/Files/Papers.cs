@@ -8,20 +8,33 @@ namespace NetworkBackend.Tests.Files;
 /// <summary>Files as centres have them.</summary>
 internal static class Papers
 {
+    /// <summary>A line that stands for a picture over the whole page, as a scanner makes it.</summary>
+    public const string Scan = "(scan)";
+
     /// <summary>A PDF with a page for each text, in the letters of Western Europe.</summary>
-    public static byte[] Pdf(params string[] pages)
+    public static byte[] Pdf(params string[] pages) => PdfWith("", "", pages);
+
+    /// <param name="information">The entries of the document information, such as <c>/Author (Kari)</c>.</param>
+    /// <param name="annotation">The entries of an annotation on the first page; empty for none. A field is also in the form.</param>
+    /// <param name="pages">The text of each page.</param>
+    public static byte[] PdfWith(string information, string annotation, params string[] pages)
     {
+        var form = annotation.Contains("/FT", StringComparison.Ordinal) ? "/AcroForm << /Fields [5 0 R] >>" : "";
         List<string> objects =
         [
-            "<< /Type /Catalog /Pages 2 0 R >>",
-            $"<< /Type /Pages /Count {pages.Length} /Kids [{string.Join(' ', pages.Select((_, i) => $"{4 + (2 * i)} 0 R"))}] >>",
+            $"<< /Type /Catalog /Pages 2 0 R {form} >>",
+            $"<< /Type /Pages /Count {pages.Length} /Kids [{string.Join(' ', pages.Select((_, i) => $"{7 + (2 * i)} 0 R"))}] >>",
             "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding >>",
+            $"<< {information} >>",
+            $"<< /Type /Annot /Rect [60 600 500 620] {annotation} >>",
+            "<< /Type /XObject /Subtype /Image /Width 2 /Height 2 /ColorSpace /DeviceGray /BitsPerComponent 8 /Length 4 >>\nstream\nabcd\nendstream",
         ];
-        foreach (var text in pages)
+        foreach (var (number, text) in pages.Index())
         {
-            var lines = string.Concat(text.Split('\n').Select(it => $"({it.Replace("(", "\\(").Replace(")", "\\)")}) Tj T*\n"));
-            var drawn = $"BT /F1 12 Tf 16 TL 50 780 Td\n{lines}ET";
-            objects.Add($"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> >> /Contents {objects.Count + 2} 0 R >>");
+            var lines = string.Concat(text.Split('\n').Where(it => it != Scan).Select(it => $"({it.Replace("(", "\\(").Replace(")", "\\)")}) Tj T*\n"));
+            var drawn = $"{(text.Contains(Scan, StringComparison.Ordinal) ? "q 595 0 0 842 0 0 cm /I Do Q " : "")}BT /F1 12 Tf 16 TL 50 780 Td\n{lines}ET";
+            objects.Add("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> /XObject << /I 6 0 R >> >> "
+                + $"/Contents {objects.Count + 2} 0 R {(number == 0 && annotation.Length > 0 ? "/Annots [5 0 R]" : "")} >>");
             objects.Add($"<< /Length {drawn.Length} >>\nstream\n{drawn}\nendstream");
         }
 
@@ -36,7 +49,7 @@ internal static class Papers
         var table = file.Length;
         file.Append(CultureInfo.InvariantCulture, $"xref\n0 {objects.Count + 1}\n0000000000 65535 f \n");
         places.ForEach(it => file.Append(CultureInfo.InvariantCulture, $"{it:0000000000} 00000 n \n"));
-        file.Append(CultureInfo.InvariantCulture, $"trailer\n<< /Size {objects.Count + 1} /Root 1 0 R >>\nstartxref\n{table}\n%%EOF\n");
+        file.Append(CultureInfo.InvariantCulture, $"trailer\n<< /Size {objects.Count + 1} /Root 1 0 R /Info 4 0 R >>\nstartxref\n{table}\n%%EOF\n");
         return Encoding.Latin1.GetBytes(file.ToString());
     }
 
@@ -47,13 +60,19 @@ internal static class Papers
         """);
 
     /// <summary>An archive with one file.</summary>
-    public static byte[] Zip(string name, string content)
+    public static byte[] Zip(string name, string content) => Zip((name, content));
+
+    /// <summary>An archive with these files.</summary>
+    public static byte[] Zip(params (string Name, string Content)[] parts)
     {
         using MemoryStream stream = new();
         using (ZipArchive archive = new(stream, ZipArchiveMode.Create, leaveOpen: true))
         {
-            using StreamWriter writer = new(archive.CreateEntry(name).Open());
-            writer.Write(content);
+            foreach (var (name, content) in parts)
+            {
+                using StreamWriter writer = new(archive.CreateEntry(name).Open());
+                writer.Write(content);
+            }
         }
 
         return stream.ToArray();

@@ -13,29 +13,44 @@ public class SigningUpAgain
     private static readonly Activity again = open.Again(2);
 
     [Fact]
-    public void takes_no_seat()
+    public void counts_in_public_and_keeps_nobody_out()
     {
-        Assert.Equal((1, 0), (again.Seats.Physical!.Taken, again.Seats.Physical.Waiting));
+        Assert.Equal((ActivityState.Full, 2), (again.State, PoolViews.Public(again)[0].Taken));
+        Assert.Equal((1, 1), (PoolViews.Exact(again)[0].Taken, PoolViews.Exact(again)[0].Repeated));
         Assert.Equal(RegistrationState.Registered, again.Come(3).Of(3).State);
     }
 
-    /// <summary>Otherwise anybody who types a name and an address learns whether that person comes.</summary>
     [Fact]
-    public void looks_like_the_registration_of_a_newcomer()
+    public void gives_the_same_public_numbers_after_somebody_got_the_last_seat()
     {
-        Assert.Equal(open.Come(2).Of(2), again.Of(2) with { RepeatOf = null });
-        var (full, fuller) = (again.Come([3, 4]).Again(5), open.Come([2, 3]).Come(5));
-        Assert.Equal((RegistrationState.Waitlisted, 2), (full.Of(5).State, full.Seats.PlaceOf(full.Of(5))));
-        Assert.Equal((RegistrationState.Waitlisted, 2), (fuller.Of(5).State, fuller.Seats.PlaceOf(fuller.Of(5))));
-        Assert.Equal(Word(open.Come(2).Resize(Id(2), 2, Noon)), Word(again.Come(3).Resize(Id(2), 2, Noon)));
+        var (repeated, other) = (again.Come([3, 4]), open.Come([2, 3, 4]));
+        Assert.Equal(PoolViews.Public(other).ToArray(), PoolViews.Public(repeated).ToArray());
+        Assert.Equal(other.Seats.PlaceOf(other.Of(4)), repeated.Seats.PlaceOf(repeated.Of(4)));
     }
 
     [Fact]
-    public void ends_with_the_first_registration()
+    public void is_offered_a_seat_in_its_turn_and_does_not_delay_the_next()
+    {
+        var freed = open.Come(2).Again(3).Come(4).After(it => it.Cancel(Id(2), true, Noon));
+        Assert.Equal((RegistrationState.Offered, RegistrationState.Offered), (freed.Of(3).State, freed.Of(4).State));
+        Assert.Equal((1, 1, 1), PoolViews.Public(freed).Select(it => (it.Taken, it.Offered, it.Waiting)).Single());
+    }
+
+    [Fact]
+    public void goes_on_without_a_seat_after_the_first_registration()
     {
         var left = again.After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal((RegistrationState.Cancelled, RegistrationState.Cancelled), (left.Of(1).State, left.Of(2).State));
+        Assert.Equal(again.Of(2), left.Of(2));
         Assert.Equal(2, left.Come([3, 4]).Seats.Physical!.Taken);
+        Assert.Equal(RegistrationState.Cancelled, left.After(it => it.CancelWithRepeats(Id(1), Noon)).Of(2).State);
+    }
+
+    [Fact]
+    public void counts_nowhere_and_ends_with_the_first_if_organisers_made_it()
+    {
+        var known = open.Again(2, isKnown: true);
+        Assert.Equal(1, PoolViews.Public(known)[0].Taken);
+        Assert.Equal(RegistrationState.Cancelled, known.After(it => it.Cancel(Id(1), true, Noon)).Of(2).State);
     }
 
     /// <summary>Whoever knows a name and an address must not be able to take somebody's seat.</summary>
@@ -44,12 +59,12 @@ public class SigningUpAgain
 
     [Fact]
     public void is_remembered_in_snapshots() =>
-        Assert.Equal(Id(2), Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).RepeatsOf(Id(1))).Id);
+        Assert.Equal(again.Of(2), Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).RepeatsOf(Id(1))));
 }
 
 internal static class Repeating
 {
     /// <summary>Number 1 signs up again, as another number.</summary>
-    public static Activity Again(this Activity it, int number) =>
-        it.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, Id(1)));
+    public static Activity Again(this Activity it, int number, bool isKnown = false) =>
+        it.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
 }

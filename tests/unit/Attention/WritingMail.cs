@@ -25,11 +25,12 @@ public class WritingMail
     [Theory]
     [InlineData("registration.signed_up", "Avtale"), InlineData("activity.reshaped", "Endret: avtale"),
         InlineData("registration.offered", "Ledig plass: avtale"), InlineData("registration.seated", "Du har plass: avtale"),
-        InlineData("registration.cancelled", "Avsluttet: avtale")]
+        InlineData("registration.cancelled", "Avsluttet: avtale"), InlineData("registration.new_link", "Ny lenke: avtale")]
     public void tells_participants_of_an_appointment_with_its_time_and_place_only(string type, string what)
     {
         var (subject, text) = Of(type);
-        Assert.Equal($"{what} 15.9.2026 kl. 9.00, Hamar", subject);
+        Assert.Equal($"{what} 15.9.2026 kl. 9.00", subject);
+        Assert.Contains("Sted: Hamar", text, StringComparison.Ordinal);
         Assert.DoesNotContain("rus", text, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("https://network.example/pamelding/act-aaaaaaaaaaaa/code", text, StringComparison.Ordinal);
     }

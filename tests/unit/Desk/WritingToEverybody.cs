@@ -18,8 +18,8 @@ public class WritingToEverybody
 
     [Fact]
     public void hides_the_addresses_from_each_other() => Assert.Equal(
-        "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Kaffe%20%26%20kake&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
-        List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example").WriteToAll("https://a.example/b"));
+        "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
+        List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example").WriteToAll("Ny tid & sted", "https://a.example/b"));
 
     [Fact]
     public void leaves_only_those_without_an_address_to_call() =>
@@ -30,7 +30,7 @@ public class WritingToEverybody
     {
         var list = List([.. Enumerable.Range(0, 100).Select(it => $"person{it}@senteret.example")]);
 
-        Assert.Null(list.WriteToAll("https://a.example/b"));
+        Assert.Null(list.WriteToAll("Ny tid & sted", "https://a.example/b"));
         Assert.Equal(100, list.Addresses.Length);
     }
 }

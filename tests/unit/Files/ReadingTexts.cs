@@ -1,5 +1,5 @@
 using System.Text;
-using NetworkBackend.Api.Files;
+using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Files;
 
 namespace NetworkBackend.Tests.Files;

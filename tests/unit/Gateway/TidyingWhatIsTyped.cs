@@ -21,23 +21,4 @@ public class TidyingWhatIsTyped
     [InlineData("\u0093Hei\u0094\u0085", "\u201CHei\u201D\u2026")]
     [InlineData(" To  blanke og\ttabulator ", " To  blanke og\ttabulator ")]
     public void keeps_a_title_and_its_dashes(string typed, string title) => Assert.Equal(title, TidyText.Title(typed));
-
-    [Theory]
-    [InlineData("kari@senteret.example")]
-    [InlineData("kari@senteret.example ")]
-    [InlineData("\u00A0kari@senteret.example\r\n")]
-    [InlineData("kari@sen\u200Bteret.example")]
-    [InlineData("mailto:kari@senteret.example")]
-    [InlineData("MAILTO:kari%40senteret.example?subject=Hei")]
-    [InlineData("Kari Nordmann <kari@senteret.example>")]
-    [InlineData("<mailto:kari@senteret.example>;")]
-    [InlineData("kari@senteret.example,")]
-    public void finds_the_address_in_what_is_pasted(string typed) => Assert.Equal("kari@senteret.example", TidyText.EmailAddress(typed));
-
-    [Theory]
-    [InlineData("kari nordmann@senteret.example")]
-    [InlineData("a@senteret.example, b@senteret.example")]
-    [InlineData("<a@senteret.example> <b@senteret.example>")]
-    [InlineData("")]
-    public void makes_no_address_of_what_is_none(string typed) => Assert.Equal(typed, TidyText.EmailAddress(typed));
 }

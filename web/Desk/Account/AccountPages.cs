@@ -44,7 +44,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
 
     private async Task<DeskResponse> ChooseMail(DeskRequest it, CancellationToken cancellation)
     {
-        MailChoice choice = new(it.Choice("epostvalg", MailPace.Never), it.LineOrNull("epost", 254), it.At.Words.Language);
+        MailChoice choice = new(it.Choice("epostvalg", MailPace.Never), it.Email("epost"), it.At.Words.Language);
         var chosen = await grains.Attention.ChooseMail(it.By, it.Organisation, choice, cancellation);
         return chosen.Succeeded ? DeskResponse.To($"{it.At.Home}/meg", "lagret") : await Show(it.With(chosen.Refusal), cancellation);
     }

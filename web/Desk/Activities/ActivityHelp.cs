@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
 
@@ -45,6 +46,9 @@ internal static class ActivityHelp
                 words[
                     $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
                     $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**."],
+                words[
+                    $"Har andre fått lenken, for eksempel en som har sluttet? Trykk på **{words.MakeNewLink}** samme sted.",
+                    $"Har andre fått lenka, til dømes ein som har slutta? Trykk på **{words.MakeNewLink}** same stad."],
                 words[$"**{words.MessageToAll}** står lenger nede på samme side.", $"**{words.MessageToAll}** står lenger nede på same side."]),
             new(words["Vite hvor lenge navnene blir lagret", "Vite kor lenge namna blir lagra"],
                 words["Bare de som arrangerer, ser hvem som kommer.", "Berre dei som arrangerer, ser kven som kjem."],

@@ -10,6 +10,9 @@ internal sealed class ActivityMessages : IDeskMessages
     [
         new("ny-av-denne", "Her er den nye. Se over teksten, og publiser den når den er klar.",
             "Her er den nye. Sjå over teksten, og publiser han når han er klar."),
+        new("lenke-byttet",
+            "Lagret. Den gamle lenken til personen virker ikke mer. Får ikke personen e-post herfra, så gi hen en ny.",
+            "Lagra. Den gamle lenka til personen verkar ikkje meir. Får ikkje personen e-post herifrå, så gi hen ei ny."),
         new("beskjed-sendt", "Beskjeden er på vei til alle med e-post.", "Beskjeden er på veg til alle med e-post."),
     ];
 

@@ -62,12 +62,12 @@ public sealed record AttendanceListModel(
     /// <summary>
     /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes. Null if the link would be too long.
     /// </summary>
+    /// <param name="subject">Others may read it on a locked telephone, so it must not say what the activity is.</param>
     /// <param name="text">What the message has already, such as the URL of the activity's page.</param>
-    public string? WriteToAll(string text)
+    public string? WriteToAll(string subject, string text)
     {
         var addresses = Addresses.Select(it => Uri.EscapeDataString(it).Replace("%40", "@", StringComparison.Ordinal));
-        var (subject, body) = (Uri.EscapeDataString(Activity.Profile.Title), Uri.EscapeDataString($"\n\n{text}"));
-        var link = $"mailto:?bcc={string.Join(',', addresses)}&subject={subject}&body={body}";
+        var link = $"mailto:?bcc={string.Join(',', addresses)}&subject={Uri.EscapeDataString(subject)}&body={Uri.EscapeDataString($"\n\n{text}")}";
         return link.Length <= LongestLink ? link : null;
     }
 
@@ -77,7 +77,7 @@ public sealed record AttendanceListModel(
     /// <summary>The link for volunteers at the door; null if there is none.</summary>
     public DoorLink? Door { get; init; }
 
-    /// <summary>The participant whose private link was asked for, with its code; null if none was.</summary>
+    /// <summary>The participant whose seat link was asked for or replaced, with its code; null if none was.</summary>
     public (RegistrationId Of, string Code)? PrivateLink { get; init; }
 
     /// <summary>True if each word of the search is in the name.</summary>
@@ -131,7 +131,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             [.. all.Value.Where(who => who.State is RegistrationState.Registered or RegistrationState.Attended).OrderBy(
                 who => who.Details?.Name, NorwegianOrder.Names)],
             [.. all.Value.Where(who => who.State is RegistrationState.Waitlisted or RegistrationState.Offered)],
-            [.. all.Value.Where(who => who.State == RegistrationState.Cancelled && who.Details is not null)])
+            [.. all.Value.Where(who => who.State == RegistrationState.Cancelled && (who.Details is not null || who.Repeats.Any(IsLeftOver)))])
         {
             Mail = await grains.Undelivered(all.Value, cancellation),
             Sought = it.Query["sok"].ToString().Trim() is { Length: <= 200 } sought ? sought : "",
@@ -143,6 +143,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         };
         return await renderer.Desk<AttendanceListPage>(it.At, door);
     }
+
+    private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
 
     private async Task<DeskResponse> Sheet(DeskRequest it, CancellationToken cancellation) =>
         it.Id<ActivityId>() is { } id && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
@@ -164,10 +166,19 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         }
 
         var activity = grains.Activity(id);
-        if (it.Text("knapp") == "privat" && RegistrationId.TryFrom(it.Text("hvem"), out var whose))
+        if (it.Text("knapp") is "privat" or "ny-lenke" && RegistrationId.TryFrom(it.Text("hvem"), out var whose))
         {
-            var shown = await activity.ShowPrivateLink(it.Command(), whose, cancellation);
-            return shown.Succeeded ? await Show(it, (whose, shown.Value), cancellation) : await Show(it.With(shown.Refusal), cancellation);
+            return await ShowLink(it, activity, whose, cancellation);
+        }
+
+        if (it.Text("knapp") switch { "ny" => it.Registrant().Email is not null && it.HasImpossibleEmail("kontakt"), _ => it.HasImpossibleEmail("epost") })
+        {
+            return await Show(it.With(it.At.Words.WriteWholeAddress), cancellation);
+        }
+
+        if (it.Text("knapp") == "rett" && RegistrationId.TryFrom(it.Text("hvem"), out var corrected))
+        {
+            return await Correct(it, id, corrected, cancellation);
         }
 
         var day = HoursForm.Day(it.Query["dag"].ToString());
@@ -183,7 +194,6 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 : await activity.TakeBackAttendance(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
             "behold" => (await activity.Choose(it.Command(), new(it.Text("hvem")), it.Choice("hvordan", AttendanceMode.Physical), cancellation)).Refusal,
             "her" => (await Tick(activity, it.Command(), new(it.Text("hvem")), day, cancellation)).Refusal,
-            "rett" => await Correct(it, activity, cancellation),
             "slett" => (await activity.EraseEntry(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
             _ => (await activity.Cancel(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
         };
@@ -196,6 +206,14 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
                 _ => "lagret",
             })
             : await Show(it.With(refusal), cancellation);
+    }
+
+    private async Task<DeskResponse> ShowLink(DeskRequest request, IActivityGrain activity, RegistrationId whose, CancellationToken cancellation)
+    {
+        var code = request.Text("knapp") == "privat" ? await activity.ShowPrivateLink(request.Command(), whose, cancellation)
+            : (await activity.ReplacePrivateLink(request.Command(), whose, cancellation)).Select(it => it.PrivateCode!);
+        await grains.Mailer.LookNow(cancellation);
+        return code.Succeeded ? await Show(request, (whose, code.Value), cancellation) : await Show(request.With(code.Refusal), cancellation);
     }
 
     private async Task<Refusal?> Tell(DeskRequest it, IActivityGrain activity, CancellationToken cancellation)
@@ -221,11 +239,19 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private static bool IsTheDay(ActivityView activity, DateTimeOffset now) => activity.Starts - doorsOpen <= now;
 
-    private static async Task<Refusal?> Correct(DeskRequest it, IActivityGrain activity, CancellationToken cancellation)
+    private async Task<DeskResponse> Correct(DeskRequest request, ActivityId id, RegistrationId who, CancellationToken cancellation)
     {
-        RegistrationId who = new(it.Text("hvem"));
-        return (await activity.Correct(it.Command(), who, it.CorrectedRegistrant(), cancellation)).Refusal
-            ?? (it.Number("antall") is > 0 and var party ? (await activity.Resize(it.Command(":antall"), who, party, cancellation)).Refusal : null);
+        var corrected = await grains.Activity(id).Correct(request.Command(), who, request.CorrectedRegistrant(), cancellation);
+        var refusal = corrected.Refusal ?? (request.Number("antall") is > 0 and var party
+            ? (await grains.Activity(id).Resize(request.Command(":antall"), who, party, cancellation)).Refusal : null);
+        if (refusal is not null)
+        {
+            return await Show(request.With(refusal), cancellation);
+        }
+
+        await grains.Mailer.LookNow(cancellation);
+        var list = $"{request.At.Home}/aktiviteter/{id}/folk{QueryOf(HoursForm.Day(request.Query["dag"].ToString()))}";
+        return DeskResponse.To(list, corrected.Value!.PrivateCode is null ? "lagret" : "lenke-byttet");
     }
 
     /// <summary>

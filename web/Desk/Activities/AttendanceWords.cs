@@ -36,8 +36,22 @@ internal static class AttendanceWords
         public string SaysYes => words["Svar ja for personen", "Svar ja for personen"];
         public string ShowPrivateLink => words["Vis personens egen lenke", "Vis personen si eiga lenke"];
         public string GivePrivateLink => words[
-            "Med lenken kan personen endre påmeldingen og hente bevis. Send den bare til nummeret eller adressen som står her.",
-            "Med lenka kan personen endre påmeldinga og hente bevis. Send ho berre til nummeret eller adressa som står her."];
+            "Med lenken kan personen svare, melde seg av og hente bevis. Den viser ikke det som står her. Send den bare til personen selv.",
+            "Med lenka kan personen svare, melde seg av og hente bevis. Ho viser ikkje det som står her. Send ho berre til personen sjølv."];
+        public string OthersHaveTheirLink => words["Har andre fått lenken?", "Har andre fått lenka?"];
+        public string ReplacingMeans => words[
+            "Lag en ny. Da virker ingen av de gamle lenkene. Personen får den nye på e-post, eller av dere.",
+            "Lag ei ny. Då verkar ingen av dei gamle lenkene. Personen får den nye på e-post, eller av dykk."];
+        public string TheyReadIt => words[
+            "Den som får e-post til denne adressen, kan lese det som står her. Retter du e-post eller telefon, får personen ny lenke.",
+            "Den som får e-post til denne adressa, kan lese det som står her. Rettar du e-post eller telefon, får personen ny lenke."];
+        public string SignUpIsLeftOver => words[
+            "Har en påmelding til, som ikke holder av noen plass. Spør om personen kommer likevel:",
+            "Har ei påmelding til, som ikkje held av nokon plass. Spør om personen kjem likevel:"];
+        public string AboutTheAppointment => words["Beskjed om avtalen", "Beskjed om avtala"];
+        public string CountedTwice(int people) => words[
+            $"Nettstedet teller {people} til, fordi noen har meldt seg på flere ganger. Slik kan ingen prøve seg fram til hvem som kommer.",
+            $"Nettstaden tel {people} til, fordi nokon har meldt seg på fleire gonger. Slik kan ingen prøve seg fram til kven som kjem."];
         public string TheirCertificate => words["Last ned beviset", "Last ned beviset"];
         public string HaveNotConfirmed(int people) => people == 1
             ? words["1 har ikke svart på endringen ennå.", "1 har ikkje svara på endringa enno."]

@@ -56,6 +56,7 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
                 it, now, null, () => grains.VersionQueries.LastAuthor(it.By, "centre", it.Organisation.Value, cancellation), cancellation);
             var (picture, error) = await pictures.Take(merged, before.Picture, cancellation);
             ProfileForm typed = new(Written(merged, before) with { Picture = picture?.Id ?? noPicture }, picture, merged.Number("versjon") ?? 0);
+            error ??= merged.HasImpossibleEmail("epost") && merged.Line("epost") != before.Contact?.Email ? it.At.Words.WriteWholeAddress : null;
             if (error is not null)
             {
                 return await Page(merged.At.With(error), typed);
@@ -103,7 +104,7 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
         Site = it.Address("nettsted", 500),
         Departments = it.Lines("avdelinger"),
         Values = it.Lines("verdier"),
-        Contact = new(it.LineOrNull("telefon", 40), it.LineOrNull("epost", 254), it.LineOrNull("adresse"), it.LineOrNull("apent")),
+        Contact = new(it.LineOrNull("telefon", 40), it.Email("epost"), it.LineOrNull("adresse"), it.LineOrNull("apent")),
         Language = it.Text("sprakform") is "nn" or "nb" ? it.Text("sprakform") : before.Language,
     };
 

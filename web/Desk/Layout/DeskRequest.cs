@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Activities;
+using NetworkBackend.Attention;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Html.Reading;
@@ -46,6 +47,7 @@ public sealed record DeskRequest(
 {
     private const string FormNumberField = "nr";
     private const int ShortestFormNumber = 16;
+    private const int LongestPastedAddress = 320;
 
     /// <summary>Returns the request with a refusal as the error message.</summary>
     public DeskRequest With(Refusal refusal) => this with { At = At.With(refusal) };
@@ -96,6 +98,12 @@ public sealed record DeskRequest(
     public string? Address(string name, int longest = 2000) =>
         LineOrNull(name, longest) is { } typed ? typed.Contains("://", StringComparison.Ordinal) ? typed : $"https://{typed}" : null;
 
+    /// <summary>Returns an e-mail address without what came along when it was pasted; null if the field is empty.</summary>
+    public string? Email(string name) => LineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
+
+    /// <summary>True if somebody typed something that cannot be an e-mail address. The form should ask back.</summary>
+    public bool HasImpossibleEmail(string name) => !IsUnchanged(name) && Email(name) is { } address && !EmailAddress.IsPossible(address);
+
     /// <summary>Returns a list with one element per line, without empty lines and duplicates.</summary>
     /// <exception cref="FieldTooLongException">A line is too long, or there are too many.</exception>
     public ImmutableArray<string> Lines(string name, int longest = 200, int most = 100)
@@ -122,18 +130,22 @@ public sealed record DeskRequest(
         Enum.TryParse<TChoice>(Text(name), out var chosen) && Enum.IsDefined(chosen) ? chosen : otherwise;
 
     /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
-    public RegistrantDetails Registrant()
-    {
-        var contact = LineOrNull("kontakt", 254);
-        return contact?.Contains('@', StringComparison.Ordinal) == true ? new(Line("navn", 200), contact, null, null, null)
-            : new(Line("navn", 200), null, contact, null, null);
-    }
+    public RegistrantDetails Registrant() => Text("kontakt").Contains('@', StringComparison.Ordinal)
+        ? new(Line("navn", 200), Email("kontakt"), null, null, null) : new(Line("navn", 200), null, LineOrNull("kontakt", 254), null, null);
 
     /// <summary>
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and <c>merknad</c>. Empty fields are cleared.
+    /// An address or number that was not touched is left out: somebody else can have corrected it meanwhile, and the wrong one would get the link.
     /// </summary>
-    public RegistrantDetails CorrectedRegistrant() =>
-        new(Line("navn", 200), Line("epost", 254), Line("telefon", 40), Text("merknad", 1000).Trim(), null) { Answers = Answers() };
+    public RegistrantDetails CorrectedRegistrant() => new(
+        Name: Line("navn", 200),
+        Email: IsUnchanged("epost") ? null : Email("epost") ?? "",
+        Phone: IsUnchanged("telefon") ? null : Line("telefon", 40),
+        Note: Text("merknad", 1000).Trim(),
+        ExternalId: null) { Answers = Answers() };
+
+    /// <summary>True if a field has what the page showed. Forms have that in a hidden field whose name begins with <c>var-</c>.</summary>
+    private bool IsUnchanged(string name) => Has($"var-{name}") && Text(name) == Text($"var-{name}");
 
     /// <summary>
     /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and <c>transport</c>. Missing fields keep their answers.

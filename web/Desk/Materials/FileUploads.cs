@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Callers;
 using NetworkBackend.Files;
@@ -13,6 +14,12 @@ using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Materials;
 
 namespace NetworkBackend.Web.Desk.Materials;
+
+/// <summary>A file as it arrives in a form.</summary>
+/// <param name="Field">The field with the file.</param>
+/// <param name="Name">The name of the file.</param>
+/// <param name="Content">The file.</param>
+internal sealed record SentFile(string Field, string Name, Stream Content);
 
 /// <summary>
 /// Files sent with a form. They are stored as they arrive, so that none is whole in memory and nobody has to choose them again after an error. The form then
@@ -38,10 +45,16 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <summary>The hidden field that says why a file was not stored.</summary>
     public const string Wrong = "fil-feil";
 
+    /// <summary>The hidden fields with the ids of files whose properties the form has shown.</summary>
+    public const string Shown = "fil-vist";
+
     private const string InPlaceOf = "fil-for-";
 
     /// <summary>The value of <see cref="Before"/>.</summary>
     public static string Sign(ImmutableArray<AttachedFile> files) => string.Join(' ', files.Select(it => it.Id));
+
+    /// <summary>The id of the new version that a form was sent with; <paramref name="id"/> if it has none.</summary>
+    public static string NewestOf(IFormCollection form, string id) => form[$"{InPlaceOf}{id}"].FirstOrDefault() is { Length: > 0 } newer ? newer : id;
 
     /// <summary>True for the fields of a form that send files to be stored as they arrive.</summary>
     public static bool IsOne(string field) => field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
@@ -49,16 +62,15 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
     /// <param name="organisation">The organisation.</param>
-    /// <param name="field">The field with the file.</param>
-    /// <param name="name">The name of the file.</param>
-    /// <param name="content">The file.</param>
+    /// <param name="sent">The file.</param>
+    /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<KeyValuePair<string, StringValues>> Take(
-        Caller by, OrganisationId organisation, string field, string name, Stream content, CancellationToken cancellation)
+        Caller by, OrganisationId organisation, SentFile sent, ReadingTime time, CancellationToken cancellation)
     {
         try
         {
-            return await Stored(by, organisation, field, name, content, cancellation);
+            return await Stored(by, organisation, sent, time, cancellation);
         }
         catch (StorageException e) when (e.IsFull)
         {
@@ -81,8 +93,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         [
             .. from text in it.Form[Ids]
                where !it.Form[Removed].Contains(text)
-               let last = it.Text($"{InPlaceOf}{text}") is { Length: > 0 } newer ? newer : text
-               let id = FileId.TryFrom(last, out var known) ? known : (FileId?)null
+               let id = FileId.TryFrom(NewestOf(it.Form, text ?? ""), out var known) ? known : (FileId?)null
                where id is not null
                select id.Value,
         ];
@@ -108,11 +119,19 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             .. (await Texts([.. chosen.Except(now)], cancellation)).Select(
                 it => new PublicText($"{it.File.Name}\n{it.Text}", it.File.Name, FileUrls.OfVersion(it.File, desk))),
         ],
-        [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)]);
+        [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)])
+    {
+        NotableFiles =
+        [
+            .. from properties in await Properties([.. chosen.Except(now)], cancellation)
+               where properties is not { Authors: "", Title: "", Reading: FileReading.Everything }
+               select new NotableFile(chosen.First(file => file.Id == properties.Id).Name, properties),
+        ],
+    };
 
-    /// <summary>Returns the ids of those files whose text cannot be read.</summary>
-    public async Task<ImmutableArray<FileId>> Unread(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
-        [.. (await Texts(files, cancellation)).Where(it => string.IsNullOrWhiteSpace(it.Text)).Select(it => it.File.Id)];
+    /// <summary>Returns the authors and titles of files, and how much of each was checked.</summary>
+    public async Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
+        files.IsEmpty ? [] : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>
     public static string? Error(DeskRequest it) => it.Text(Wrong).Split(' ', 2) switch
@@ -124,10 +143,11 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     };
 
     private async Task<KeyValuePair<string, StringValues>> Stored(
-        Caller by, OrganisationId organisation, string field, string name, Stream content, CancellationToken cancellation)
+        Caller by, OrganisationId organisation, SentFile sent, ReadingTime time, CancellationToken cancellation)
     {
+        var (field, name, content) = sent;
         var file = await intake.Receive(
-            name, (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), cancellation);
+            name, (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), time, cancellation);
         if (file.Fault is { } fault)
         {
             return new(Wrong, $"{fault} {file.Name}");
@@ -143,7 +163,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     private async Task<ImmutableArray<(AttachedFile File, string Text)>> Texts(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
         files.IsEmpty ? [] : [.. files.Zip(await grains.FileQueries.Texts([.. files.Select(it => it.Id)], cancellation))];
 
-    /// <summary>The same file sent twice is stored once, unless it was erased in between.</summary>
+    /// <summary>The same file sent twice is stored once, unless it was erased in between, or more of it could be read.</summary>
     private async Task<Outcome<FileView>> Store(Caller by, FileDraft draft, CancellationToken cancellation)
     {
         var stored = await Store(by, draft, "", cancellation);
@@ -159,7 +179,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     private async Task<Outcome<FileView>> Store(Caller by, FileDraft draft, string salt, CancellationToken cancellation)
     {
         var same = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-            string.Create(CultureInfo.InvariantCulture, $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{salt}"))));
+            string.Create(CultureInfo.InvariantCulture, $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}"))));
         return await grains.File(new($"fil-{same[..24]}")).Store(new(by, $"desk-file:{same}", "desk"), draft, cancellation);
     }
 }

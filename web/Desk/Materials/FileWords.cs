@@ -19,8 +19,18 @@ internal static class FileWords
             "Lenka til fila er den samme når du legger inn en ny versjon. Den kan stå på papir.",
             "Lenkja til fila er den same når du legg inn ein ny versjon. Ho kan stå på papir."];
         public string CannotReadText => words[
-            "Vi kan ikke lese teksten i denne fila. Søket finner den ikke, og du må selv se etter at den ikke har opplysninger om noen.",
-            "Vi kan ikkje lese teksten i denne fila. Søket finn ho ikkje, og du må sjølv sjå etter at ho ikkje har opplysningar om nokon."];
+            "Vi kan ikke lese teksten i denne fila. Søket finner den ikke, og du må selv se etter at den ikke har opplysninger om noen. "
+                + "Er den ikke skannet eller låst, kan du prøve å legge den ved en gang til.",
+            "Vi kan ikkje lese teksten i denne fila. Søket finn ho ikkje, og du må sjølv sjå etter at ho ikkje har opplysningar om nokon. "
+                + "Er ho ikkje skanna eller låst, kan du prøve å leggje ho ved ein gong til."];
+        public string CannotReadAll => words[
+            "Vi kan ikke lese alt i denne fila. Den har sider som er bilder, eller er svært lang. Se selv etter opplysninger om noen.",
+            "Vi kan ikkje lese alt i denne fila. Ho har sider som er bilete, eller er svært lang. Sjå sjølv etter opplysningar om nokon."];
+        public string AuthorsOfFile => words["Fila sier hvem som har skrevet i den:", "Fila seier kven som har skrive i ho:"];
+        public string TitleOfFile => words["Fila har tittelen:", "Fila har tittelen:"];
+        public string RemovingProperties => words[
+            "Alle som laster ned fila, kan se dette. I Word tar du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila.",
+            "Alle som lastar ned fila, kan sjå dette. I Word tek du det bort under Fil, Informasjon, Undersøk dokumentet. Legg så inn den nye fila."];
         public string FileNotStored => words["Fila ble ikke lagret. Velg den en gang til.", "Fila vart ikkje lagra. Vel ho ein gong til."];
         public string IsMaterial => words["Er dette noe folk kan bruke lenge?", "Er dette noko folk kan bruke lenge?"];
         public string MaterialMeans => words["Da står det også under Ressurser, hvor gammelt det enn er.", "Då står det òg under Ressursar, kor gammalt det enn er."];

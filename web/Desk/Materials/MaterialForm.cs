@@ -20,8 +20,8 @@ public sealed record MaterialForm
     /// <summary>The <see cref="FileUploads.Sign"/> of the stored files; detects changes.</summary>
     public string FilesBefore { get; init; } = "";
 
-    /// <summary>Files whose text cannot be read.</summary>
-    public ImmutableArray<FileId> Unread { get; init; } = [];
+    /// <summary>The authors and titles of the files, and how much of each was checked.</summary>
+    public ImmutableArray<FileProperties> Properties { get; init; } = [];
 
     /// <summary>The name of its <see cref="MaterialKind"/>; empty for news.</summary>
     public string Kind { get; init; } = "";

@@ -21,6 +21,8 @@ internal sealed class OperationMessages : IDeskMessages
             "Senteret henter fortsatt nyheter. Åpne senteret og stopp kildene. Legg det så ned.",
             "Senteret hentar framleis nyhende. Opne senteret og stopp kjeldene. Legg det så ned."),
         new("centre.successor", "Velg et annet senter som tar over, eller ingen.", "Vel eit anna senter som tek over, eller ingen."),
-        new("centre.closed", "Dette senteret er lagt ned, så det kan ikke begynne på noe nytt.", "Dette senteret er lagt ned, så det kan ikkje byrje på noko nytt."),
+        new("centre.closed",
+            "Et senter som er lagt ned, kan ikke begynne på eller bli med på noe nytt.",
+            "Eit senter som er lagt ned, kan ikkje byrje på eller bli med på noko nytt."),
     ];
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
+using NetworkBackend.Files;
 using NetworkBackend.PersonalData;
 
 namespace NetworkBackend.Web.Desk.PersonalData;
@@ -24,7 +25,15 @@ public sealed record PersonalDataQuestion(
 
     /// <summary>True if something else than a publication follows, such as signing.</summary>
     public bool IsStep { get; init; }
+
+    /// <summary>Files whose properties nobody has seen yet. Their ids are among <see cref="Findings"/>.</summary>
+    public ImmutableArray<NotableFile> Files { get; init; } = [];
 }
+
+/// <summary>A file about which staff should know more than they see in it.</summary>
+/// <param name="Name">The file name.</param>
+/// <param name="Properties">Its authors and title, and how much of it was checked.</param>
+public sealed record NotableFile(string Name, FileProperties Properties);
 
 /// <summary>A part of a text with marked findings.</summary>
 /// <param name="Text">The lines that contain them.</param>

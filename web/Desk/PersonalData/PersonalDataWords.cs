@@ -12,6 +12,8 @@ internal static class PersonalDataWords
         public string LookAtMarked => words[
             "Ingenting nytt er publisert ennå. Se på det som er merket. Andres helse, navn og nummer skal bare stå her hvis de selv har sagt ja til det.",
             "Ingenting nytt er publisert enno. Sjå på det som er merkt. Helsa, namnet og nummeret til andre skal berre stå her om dei sjølve har sagt ja til det."];
+        public string LookAtFiles => words[
+            "Ingenting nytt er publisert ennå. Les dette om filene først.", "Ingenting nytt er publisert enno. Les dette om filene først."];
         public string LookAtMarkedFirst => words[
             "Svaret blir offentlig når det er sendt. Se på det som er merket, før sentrene bruker tid på teksten.",
             "Svaret blir offentleg når det er sendt. Sjå på det som er merkt, før sentera bruker tid på teksten."];

@@ -9,6 +9,9 @@ namespace NetworkBackend.Web.Desk.PersonalData;
 /// <param name="Before">What is public in their place now, and what else was said about the same: its passages need no question.</param>
 internal sealed record PublicForm(ImmutableArray<PublicText> Texts, ImmutableArray<string> Before)
 {
+    /// <summary>New files that have authors or a title, or were not checked completely. Somebody has to see that before they are public.</summary>
+    public ImmutableArray<NotableFile> NotableFiles { get; init; } = [];
+
     /// <summary>Texts that are in the form.</summary>
     public static PublicForm Of(ImmutableArray<string> before, params IEnumerable<string> texts) =>
         new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);

@@ -234,10 +234,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
     }
 
     private Task<DeskResponse> Submit(DeskRequest it, CancellationToken cancellation) =>
-        Step(it, async consultation => (
+        it.HasImpossibleEmail("epost") ? Show(it.With(it.At.Words.WriteWholeAddress), cancellation) : Step(it, async consultation => (
             await consultation.Submit(it.Command(), new(
                 ResponseFormat.Docx, it.Line("kanal"), null, null, null, null,
-                new(it.LineOrNull("kontakt"), it.LineOrNull("telefon"), it.LineOrNull("epost", 300)))
+                new(it.LineOrNull("kontakt"), it.LineOrNull("telefon"), it.Email("epost")))
             {
                 IsUnsent = true,
             }, cancellation)).Refusal, cancellation);

@@ -76,35 +76,48 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
     }
 
-    private async Task<DeskResponse> ShowOwn(DeskRequest it, CancellationToken cancellation)
-    {
-        var code = it.Values["kode"];
-        return await Find(it, cancellation) is { } activity
+    private Task<DeskResponse> ShowOwn(DeskRequest it, CancellationToken cancellation) => ShowOwn(it, it.Values["kode"], cancellation);
+
+    private async Task<DeskResponse> ShowOwn(DeskRequest it, string code, CancellationToken cancellation) =>
+        await Find(it, cancellation) is { } activity
             && (await grains.Activity(activity.Id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is [var mine, ..]
             ? await renderer.Desk<OwnSignUpPage>(
                 it.At, new OwnRegistrationModel(
                     activity, mine, code, (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is { IsOpen: true },
                 (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Succeeded,
                 (await grains.Attention.Undelivered([mine.Id], cancellation)).FirstOrDefault()?.Trouble ?? MailTrouble.None))
-            : DeskResponse.To(it.At.Site.Links.Activities) with { CountsAsGuess = true };
+            : await WithoutRegistration(it, cancellation);
+
+    /// <summary>For a link that does not work. If this very form has replaced it, the second click of a double click leads to the new one.</summary>
+    private async Task<DeskResponse> WithoutRegistration(DeskRequest request, CancellationToken cancellation)
+    {
+        var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
+        return request.HasFormNumber && request.Id<ActivityId>() is { } id && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
+            ? DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "ny-lenke")
+            : DeskResponse.To(request.At.Site.Links.Activities) with { CountsAsGuess = true };
     }
 
     private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation)
     {
         var by = PrivateLink.Of(it.Values["kode"]);
-        return it.Id<ActivityId>() is { } id && (await grains.Activity(id).OwnRegistrations(by, cancellation)).Value is [var mine, ..]
-            ? (await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation)).Value is { } file ? DeskResponse.Word(file.Content)
-                : DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{id}/{it.Values["kode"]}"))
-            : DeskResponse.To(it.At.Site.Links.Activities) with { CountsAsGuess = true };
+        if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).OwnRegistrations(by, cancellation)).Value is not [var mine, ..])
+        {
+            return await WithoutRegistration(it, cancellation);
+        }
+
+        var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
+        return certificate.Succeeded ? DeskResponse.Word(certificate.Value.Content)
+            : certificate.Refusal.Kind == RefusalKind.Forbidden ? await ShowOwn(it.With(certificate.Refusal), cancellation)
+            : DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{id}/{it.Values["kode"]}"));
     }
 
-    /// <summary>Accepts offered seats, chooses the attendance mode, cancels the registration, or corrects or erases what is stored.</summary>
+    /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
     private async Task<DeskResponse> ChangeOwn(DeskRequest it, CancellationToken cancellation)
     {
         var code = it.Values["kode"];
         if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is not [var mine, ..])
         {
-            return DeskResponse.To(it.At.Site.Links.Activities) with { CountsAsGuess = true };
+            return await WithoutRegistration(it, cancellation);
         }
 
         var activity = grains.Activity(id);
@@ -117,9 +130,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
                 : await ShowOwn(it.With(certificate.Refusal), cancellation);
         }
 
+        if (button == "rett")
+        {
+            return await Correct(it, id, mine, cancellation);
+        }
+
         var changed = button switch
         {
-            "rett" => await Correct(it, activity, mine, cancellation),
+            "ny-lenke" => await activity.ReplacePrivateLink(command, mine.Id, cancellation),
             "slett" => await activity.EraseEntry(command, mine.Id, cancellation),
             "ja" => await activity.AcceptOffer(command, mine.Id, cancellation),
             "avmeld" => await activity.Cancel(command, mine.Id, cancellation),
@@ -127,16 +145,40 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         };
         return !changed.Succeeded ? await ShowOwn(it.With(changed.Refusal), cancellation)
             : button == "slett" ? await renderer.Desk<ErasedPage>(it.At)
-            : DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "lagret");
+            : await Saved(it, id, changed.Value.PrivateCode, cancellation);
     }
 
     /// <summary>Corrects the details, and the number of people if that changed.</summary>
-    private static async Task<Outcome<RegistrationView>> Correct(DeskRequest it, IActivityGrain activity, RegistrationView mine, CancellationToken cancellation)
+    private async Task<DeskResponse> Correct(DeskRequest request, ActivityId id, RegistrationView mine, CancellationToken cancellation)
     {
-        var by = PrivateLink.Of(it.Values["kode"]);
-        var corrected = await activity.Correct(it.Command() with { By = by }, mine.Id, it.CorrectedRegistrant(), cancellation);
-        return corrected.Succeeded && it.Number("antall") is > 0 and var party && party != mine.Party
-            ? await activity.Resize(it.Command(":antall") with { By = by }, mine.Id, party, cancellation) : corrected;
+        if (request.HasImpossibleEmail("epost"))
+        {
+            return await ShowOwn(request.With(request.At.Words.WriteWholeAddress), cancellation);
+        }
+
+        var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
+        var corrected = await grains.Activity(id).Correct(command, mine.Id, request.CorrectedRegistrant(), cancellation);
+        if (!corrected.Succeeded)
+        {
+            return await ShowOwn(request.With(corrected.Refusal), cancellation);
+        }
+
+        var code = corrected.Value.PrivateCode ?? request.Values["kode"];
+        var refusal = request.Number("antall") is > 0 and var party && party != mine.Party
+            ? (await grains.Activity(id).Resize(request.Command(":antall") with { By = PrivateLink.Of(code) }, mine.Id, party, cancellation)).Refusal : null;
+        return refusal is null ? await Saved(request, id, corrected.Value.PrivateCode, cancellation) : await ShowOwn(request.With(refusal), code, cancellation);
+    }
+
+    /// <summary>Leads to the participant's page again, at its new link if the request made one.</summary>
+    private async Task<DeskResponse> Saved(DeskRequest request, ActivityId id, string? newCode, CancellationToken cancellation)
+    {
+        if (newCode is null)
+        {
+            return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{request.Values["kode"]}"), "lagret");
+        }
+
+        await grains.Mailer.LookNow(cancellation);
+        return DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{newCode}"), "ny-lenke");
     }
 
     private async Task<DeskResponse> ShowMinutes(DeskRequest it, CancellationToken cancellation)

@@ -11,8 +11,6 @@ internal static class SignUpWords
         public string Wrong => words["Ikke sendt", "Ikkje sendt"];
         public string WriteAName => words["Skriv hva vi skal kalle deg.", "Skriv kva vi skal kalle deg."];
         public string WriteHowToReachYou => words["Skriv en e-postadresse eller et telefonnummer.", "Skriv ei e-postadresse eller eit telefonnummer."];
-        public string WriteWholeAddress => words[
-            "E-postadressen er ikke hel. Den ser ut som navn@sted.no.", "E-postadressa er ikkje heil. Ho ser ut som namn@stad.no."];
         public string NoSignUpNow => words["Det er ikke påmelding til denne aktiviteten nå.", "Det er ikkje påmelding til denne aktiviteten no."];
         public string HowManyCome => words["Hvor mange kommer? Tell med deg selv", "Kor mange kjem? Tel med deg sjølv"];
         public string CertificateNeeds(int needed, int there) => words[
@@ -27,7 +25,9 @@ internal static class SignUpWords
         public string DidYouMean => words["Mente du", "Meinte du"];
         public string YesCorrectIt => words["Ja, rett adressen", "Ja, rett adressa"];
         public string MustSignOff => words["Må du melde deg av?", "Må du melde deg av?"];
-        public string SigningOffMeans => words["Da får noen andre plassen.", "Då får nokon andre plassen."];
+        public string SigningOffMeans => words[
+            "Da får noen andre plassen. Har du meldt deg på flere ganger, så ring oss heller.",
+            "Då får nokon andre plassen. Har du meldt deg på fleire gonger, så ring oss heller."];
         public string People(int number) => number == 1 ? words["1 person", "1 person"] : $"{number} {words["personer", "personar"]}";
 
         public string HowDoYouCome => words["Hvordan vil du være med?", "Korleis vil du vere med?"];
@@ -71,6 +71,16 @@ internal static class SignUpWords
         public string KeepThisPage => words[
             "Ta vare på denne lenken. Med den kan du endre, melde deg av eller slette det vi har om deg.",
             "Ta vare på denne lenka. Med ho kan du endre, melde deg av eller slette det vi har om deg."];
+        public string KeepSeatPage => words[
+            "Ta vare på denne lenken. Med den kan du svare, melde deg av eller slette det vi har om deg.",
+            "Ta vare på denne lenka. Med ho kan du svare, melde deg av eller slette det vi har om deg."];
+        public string SeatLinkMeans => words[
+            "Denne lenken viser ikke navn, telefon, e-post eller det du har skrevet. Vil du se eller rette det, så si fra til dem som arrangerer.",
+            "Denne lenka viser ikkje namn, telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer."];
+        public string OthersHaveLink => words["Har andre fått lenken din?", "Har andre fått lenka di?"];
+        public string NewLinkMeans => words[
+            "Lag en ny. Da virker ikke den gamle mer, og du beholder plassen.", "Lag ei ny. Då verkar ikkje den gamle meir, og du beheld plassen."];
+        public string MakeNewLink => words["Lag ny lenke", "Lag ny lenke"];
         public string Appointment => words["Avtale", "Avtale"];
         public string NoThanks => words["Nei takk", "Nei takk"];
         public string Questions => words["Lurer du på noe? Ring oss", "Lurer du på noko? Ring oss"];
@@ -84,12 +94,15 @@ internal static class SignUpWords
         public string SaveDetails => words["Lagre det jeg har rettet", "Lagre det eg har retta"];
         public string EraseMe => words["Slett meg", "Slett meg"];
         public string ErasingMeMeans => words[
-            "Vi sletter alt vi har om deg her, med en gang. Har ikke aktiviteten begynt, mister du også plassen.",
-            "Vi slettar alt vi har om deg her, med ein gong. Har ikkje aktiviteten byrja, mistar du òg plassen."];
+            "Vi sletter alt i denne påmeldingen, med en gang. Har ikke aktiviteten begynt, mister du også plassen.",
+            "Vi slettar alt i denne påmeldinga, med ein gong. Har ikkje aktiviteten byrja, mistar du òg plassen."];
         public string YouAreErased => words["Du er slettet", "Du er sletta"];
         public string YouAreErasedLead => words[
-            "Vi har ikke lenger navnet ditt eller noe av det du skrev. Lenken du hadde, virker ikke mer.",
-            "Vi har ikkje lenger namnet ditt eller noko av det du skreiv. Lenka du hadde, verkar ikkje meir."];
+            "Navnet ditt og alt du skrev i denne påmeldingen, er borte. Lenken du hadde, virker ikke mer.",
+            "Namnet ditt og alt du skreiv i denne påmeldinga, er borte. Lenka du hadde, verkar ikkje meir."];
+        public string EraseEachSignUp => words[
+            "Har du meldt deg på flere ganger? Slett hver påmelding med sin egen lenke, eller be dem som arrangerer om å slette alle.",
+            "Har du meldt deg på fleire gonger? Slett kvar påmelding med si eiga lenke, eller be dei som arrangerer om å slette alle."];
         public string OpenFormAgain => words["Det gikk ikke. Prøv en gang til.", "Det gjekk ikkje. Prøv ein gong til."];
 
         /// <summary>What participants read about their own registration.</summary>

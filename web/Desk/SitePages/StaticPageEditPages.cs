@@ -28,8 +28,8 @@ public sealed record StaticPageForm(string Id, long Version, string Title, strin
     /// <summary>The <see cref="FileUploads.Sign"/> of the stored files.</summary>
     public string FilesBefore { get; init; } = "";
 
-    /// <summary>Files whose text cannot be read.</summary>
-    public ImmutableArray<FileId> Unread { get; init; } = [];
+    /// <summary>The authors and titles of the files, and how much of each was checked.</summary>
+    public ImmutableArray<FileProperties> Properties { get; init; } = [];
 
     /// <summary>Files that another centre has.</summary>
     public ImmutableArray<FileId> OfOthers { get; init; } = [];
@@ -62,8 +62,13 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             await grains.PageQueries.OfCentre(it.Organisation, Most, cancellation), await grains.PageQueries.OfCentre(null, Most, cancellation)));
 
     /// <summary>Shows a page in the language of the interface, or its default text if nobody has written it yet.</summary>
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => await Form(
-        it.At, it.Values["side"] != New && PageId.TryFrom(it.Values["side"], out var id) ? await Stored(it, id, cancellation) : new(New, 0, "", ""));
+    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    {
+        var stored = it.Values["side"] != New && PageId.TryFrom(it.Values["side"], out var id) ? await Stored(it, id, cancellation) : new(New, 0, "", "");
+
+        // With unsaved text come the files that were attached to it.
+        return await Form(it.At, stored with { Files = await files.Chosen(it, stored.Files, cancellation) });
+    }
 
     /// <summary>Publishes the page in the language of the interface, merged with what others have saved since it was opened. Other languages stay.</summary>
     private async Task<DeskResponse> Save(DeskRequest it, CancellationToken cancellation)
@@ -138,7 +143,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
         ImmutableArray<FileId> ids = [.. page.Files.Select(it => it.Id)];
         var own = ids.IsEmpty ? [] : await grains.FileQueries.OfOwner(at.Organisation!.Value, ids, CancellationToken.None);
         return await renderer.Desk<SitePagePage>(
-            at, page with { Unread = await files.Unread(page.Files, CancellationToken.None), OfOthers = [.. ids.Except(own.Select(it => it.Id))] });
+            at, page with { Properties = await files.Properties(page.Files, CancellationToken.None), OfOthers = [.. ids.Except(own.Select(it => it.Id))] });
     }
 
     private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)

@@ -55,13 +55,20 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
     public static FormOrigin Of(string page, RenderedForm form, ContinuedText? continued, IReadOnlyDictionary<string, string> before) => new(
         page, form.Key, continued,
         [
-            .. form.Fields.Where(it => it.Kind != FieldKind.Hidden || it.Name is Picture or FileUploads.Ids || IsBase(it.Name)).DistinctBy(it => it.Name)
+            .. form.Fields.Where(it => it.Kind != FieldKind.Hidden || IsUpload(it.Name) || IsBase(it.Name)).DistinctBy(it => it.Name)
                 .Select(it => new FieldBefore(it.Name, it.Kind, before.GetValueOrDefault(it.Name) ?? RenderedForms.Digest(form.ValuesOf(it.Name)))),
+
+            // A form without files gets their ids when it is sent with some.
+            .. form.ValuesOf(FileUploads.Before).IsEmpty || !form.ValuesOf(FileUploads.Ids).IsEmpty ? []
+                : new[] { new FieldBefore(FileUploads.Ids, FieldKind.Hidden, before.GetValueOrDefault(FileUploads.Ids) ?? RenderedForms.Digest([])) },
         ]);
 
     /// <summary>The fields of the form as they were sent.</summary>
     public ImmutableArray<TypedField> Typed(IFormCollection form) =>
-        [.. Fields.Select(it => new TypedField(it.Name, [.. form[it.Name].Select(value => (value ?? "").ReplaceLineEndings("\n"))], it.Digest))];
+        [.. Fields.Select(it => new TypedField(it.Name, [.. ValuesIn(form, it.Name)], it.Digest))];
+
+    /// <summary>True for the hidden fields with ids of what was uploaded. Only the page itself can show that.</summary>
+    public static bool IsUpload(string name) => name is Picture or FileUploads.Ids;
 
     /// <summary>The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text that was changed.</summary>
     public string TitleOf(ImmutableArray<TypedField> typed)
@@ -85,6 +92,9 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
 
     /// <summary>True if somebody changed the field.</summary>
     public static bool IsChanged(TypedField it) => !IsBase(it.Name) && it.Before != RenderedForms.Digest(it.Values);
+
+    private static IEnumerable<string> ValuesIn(IFormCollection form, string name) => form[name].Select(
+        value => name == FileUploads.Ids ? FileUploads.NewestOf(form, value ?? "") : (value ?? "").ReplaceLineEndings("\n"));
 
     private static FieldBefore? Read(string text) => Field().Match(text) is { Success: true } it
         ? new(it.Groups[1].Value, (FieldKind)Marks.IndexOf(it.Groups[2].Value, StringComparison.Ordinal), it.Groups[3].Value) : null;

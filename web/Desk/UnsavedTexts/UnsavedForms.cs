@@ -5,6 +5,7 @@ using Microsoft.Extensions.Primitives;
 using NetworkBackend.Callers;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.UnsavedTexts;
@@ -50,7 +51,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
     /// <summary>What somebody wrote in the fields that they changed, without what they ticked.</summary>
     public static IEnumerable<string> TextsIn(UnsavedText it) => it.Fields
-        .Where(field => FormOrigin.IsChanged(field) && field.Name != FormOrigin.Picture).SelectMany(field => field.Values).Where(text => text.Length > 0);
+        .Where(field => FormOrigin.IsChanged(field) && !FormOrigin.IsUpload(field.Name)).SelectMany(field => field.Values).Where(text => text.Length > 0);
 
     /// <summary>Opens a page, with the caller's unsaved text in its forms.</summary>
     public async Task<DeskResponse> Open(DeskRequest it, Func<DeskRequest, Task<DeskResponse>> answer, CancellationToken cancellation)
@@ -86,7 +87,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             return await Lost(it, asked, cancellation) ?? response;
         }
 
-        // Fields that appear on request only, such as those of another language, and the uploaded picture: the page shows them if it gets the form.
+        // Fields that appear on request only, such as those of another language, and what was uploaded: the page shows them if it gets the form.
         if (restored.Values.FirstOrDefault(one => one.NeedsItsPage) is { } special
             && (await answer(it with { At = it.At with { Form = special.Form } })).Page is { } again)
         {
@@ -266,7 +267,8 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         if (continued is not null || !others.IsEmpty)
         {
             string[] withoutField = restored is null ? []
-                : [.. restored.Changed.Where(field => !form.Fields.Exists(one => one.Name == field.Name)).Select(field => string.Join('\n', field.Values))];
+                : [.. restored.Changed.Where(field => field.Name != FileUploads.Ids && !form.Fields.Exists(one => one.Name == field.Name))
+                    .Select(field => string.Join('\n', field.Values))];
             UnsavedNotice notice = new(it.Path, continued is null ? null : restored!.Text, restored?.Meanwhile ?? [], withoutField, others);
             forms.Before(form, (await renderer.Desk<UnsavedTextNotice>(it.At, notice)).Page!);
         }
@@ -299,7 +301,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 [.. text.Fields.Where(it => FormOrigin.IsChanged(it) && RenderedForms.Digest(it.Values) != RenderedForms.Digest(form.ValuesOf(it.Name)))];
             var names = form.Fields.Select(it => it.Name).ToHashSet(StringComparer.Ordinal);
             var meanwhile = changed.Where(it => names.Contains(it.Name) && it.Before != RenderedForms.Digest(form.ValuesOf(it.Name))
-                    && it.Name != FormOrigin.Picture && form.ValuesOf(it.Name).Any(now => now.Length > 0))
+                    && !FormOrigin.IsUpload(it.Name) && form.ValuesOf(it.Name).Any(now => now.Length > 0))
                 .Select(it => (LabelOf(form, it.Name), (string?)Stored(form, it.Name))).ToArray();
             if (!changed.IsEmpty)
             {
@@ -323,7 +325,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 whole.Remove(name); // browsers do not send boxes without a tick
             }
 
-            var needsItsPage = changed.Any(it => it.Name == FormOrigin.Picture || !names.Contains(it.Name));
+            var needsItsPage = changed.Any(it => FormOrigin.IsUpload(it.Name) || !names.Contains(it.Name));
             return new(text, changed, meanwhile, before, needsItsPage, new FormCollection(whole));
         }
 

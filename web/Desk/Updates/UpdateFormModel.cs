@@ -110,7 +110,7 @@ public sealed record UpdateFormModel(UpdateId Id, UpdateView? Saved, ImmutableAr
         TopicsBefore = string.Join(' ', saved.Content.Topics),
         NetworksBefore = string.Join(' ', saved.Content.Networks),
         PictureBefore = saved.Content.Picture?.Value ?? "",
-        Material = MaterialForm.Of(saved.Content) with { Unread = Material.Unread },
+        Material = MaterialForm.Of(saved.Content) with { Properties = Material.Properties },
         Ask = [],
         Kind = "",
     };

@@ -265,7 +265,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         var standings = await grains.NetworkQueries.Standings(
             [.. at.Site.Networks.Select(network => network.Id)], at.Organisation!.Value, CancellationToken.None);
-        written = written with { Material = written.Material with { Unread = await files.Unread(written.Material.Files, CancellationToken.None) } };
+        written = written with { Material = written.Material with { Properties = await files.Properties(written.Material.Files, CancellationToken.None) } };
         written = written with { MemberOf = [
             .. at.Site.Networks.Where(network => standings.Any(it => it.Id == network.Id && it is { IsMember: true, IsClosed: false }))],
             Unattended = await grains.UpdateQueries.Unattended([.. at.Site.Centres.Select(centre => centre.Id)], CancellationToken.None) };

@@ -17,6 +17,8 @@ public sealed class DeskWords(string language) : BothLanguages(language)
 
     public string From => this["fra", "frå"];
     public string More => this["Mer", "Meir"];
+    public string WriteWholeAddress => this[
+        "E-postadressen er ikke hel. Den ser ut som navn@sted.no.", "E-postadressa er ikkje heil. Ho ser ut som namn@stad.no."];
     public string ToTheSite => this["Til nettstedet", "Til nettstaden"];
     public string ChangeOrganisation => this["Bytt senter", "Byt senter"];
     public string Back => this["Tilbake", "Tilbake"];

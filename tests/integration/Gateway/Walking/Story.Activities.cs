@@ -66,6 +66,7 @@ internal sealed partial class Story
         var entered = (await gateway.Operator.Post(place, new { mode = "digital", name = "Anne Hansen", externalId = "member-18" })).IsStatus(201).Text("id");
         object corrected = new { phone = "00 00 00 00", note = "Rullestol", food = "Vegetar", overnight = true, transport = "Skyss fra toget" };
         await Patch($"{place}/{entered}", corrected, "*");
+        await Post($"{place}/{waits}/private-link", self: two);
         await Delete($"{place}/{entered}");
         await Get($"{there}/waitlist/journal");
         await Post($"{there}/door-link");

@@ -5,7 +5,7 @@ using System.Globalization;
 using System.Text;
 using NetworkBackend.Files;
 
-namespace NetworkBackend.Api.Files;
+namespace NetworkBackend.Api.Files.Reading;
 
 /// <summary>
 /// Reads the text in a file with a process of its own: a damaged or hostile file can take endless time, all memory or the whole process. One at a time.
@@ -15,8 +15,6 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     /// <summary>The processor time for one file. A report of 200 pages takes two seconds.</summary>
     private static readonly TimeSpan mostWork = TimeSpan.FromSeconds(20);
 
-    /// <summary>The time for one file on a busy machine.</summary>
-    private static readonly TimeSpan longest = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The memory of the process in bytes, beside the server's own: the file and what is read of it.</summary>
@@ -25,12 +23,27 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     private readonly SemaphoreSlim turn = new(1, 1);
 
     /// <inheritdoc cref="FileTextReading"/>
-    public async Task<FileText> Read(string mediaType, long length, Func<Stream, CancellationToken, Task> send, CancellationToken cancellation)
+    public async Task<FileText> Read(
+        string mediaType, long length, Func<Stream, CancellationToken, Task> send, ReadingTime time, CancellationToken cancellation)
     {
-        await turn.WaitAsync(cancellation);
+        var began = clock.GetTimestamp();
+        using CancellationTokenSource late = new(time.Left, clock), over = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
         try
         {
-            return await ReadAlone(mediaType, length, send, cancellation);
+            await turn.WaitAsync(over.Token);
+            try
+            {
+                return await ReadAlone(mediaType, length, send, over, cancellation);
+            }
+            finally
+            {
+                turn.Release();
+            }
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            NoReaderFree();
+            return FileText.None;
         }
         catch (Exception error) when (error is Win32Exception or InvalidOperationException)
         {
@@ -39,39 +52,36 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
         finally
         {
-            turn.Release();
+            time.Use(clock.GetElapsedTime(began));
         }
     }
 
     public void Dispose() => turn.Dispose();
 
-    private async Task<FileText> ReadAlone(string mediaType, long length, Func<Stream, CancellationToken, Task> send, CancellationToken cancellation)
+    /// <summary>When the time is over, the process is ended. What it has written until then counts.</summary>
+    private async Task<FileText> ReadAlone(
+        string mediaType, long length, Func<Stream, CancellationToken, Task> send, CancellationTokenSource over, CancellationToken cancellation)
     {
         using var process = Process.Start(Program(mediaType, length))!;
-        using CancellationTokenSource late = new(longest, clock), over = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
         GiveWay(process);
-        var watched = Watch(process, over);
+        var watched = Watch(process, over.Token);
         try
         {
             var sent = Send(process, send, over.Token);
-            var text = await TextOf(process, over.Token);
+            var written = await TextOf(process, cancellation);
             await sent;
-            await process.WaitForExitAsync(over.Token);
-            return new(text, process.ExitCode == 0 && text.Length > 0 ? FileReading.Everything : text.Length > 0 ? FileReading.Beginning : FileReading.Nothing);
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            TookTooLong();
-            return FileText.None;
+            await process.WaitForExitAsync(cancellation);
+            if (over.IsCancellationRequested && process.ExitCode != 0)
+            {
+                TookTooLong();
+            }
+
+            return FileTextOutput.Parse(written, isWhole: process.ExitCode == 0);
         }
         finally
         {
             await over.CancelAsync();
             await watched;
-            if (!process.HasExited)
-            {
-                process.Kill();
-            }
         }
     }
 
@@ -88,25 +98,27 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
     }
 
-    /// <summary>Ends the process when it has worked too long. What it has written until then counts.</summary>
-    private async Task Watch(Process process, CancellationTokenSource over)
+    /// <summary>Ends the process when it has worked too long, and when the token says so.</summary>
+    private async Task Watch(Process process, CancellationToken over)
     {
         using PeriodicTimer timer = new(between, clock);
         try
         {
-            while (await timer.WaitForNextTickAsync(over.Token) && !process.HasExited)
+            while (await timer.WaitForNextTickAsync(over) && !process.HasExited)
             {
                 if (process.TotalProcessorTime > mostWork)
                 {
                     TookTooLong();
-                    process.Kill();
+                    break;
                 }
             }
         }
         catch (Exception error) when (error is OperationCanceledException or InvalidOperationException or Win32Exception)
         {
-            // The process has ended.
+            // The time is over, or the process has ended.
         }
+
+        process.Kill(); // does nothing if it has ended
     }
 
     /// <summary>A process that has failed takes no more of the file.</summary>
@@ -117,7 +129,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             await using var input = process.StandardInput.BaseStream;
             await send(input, cancellation);
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or OperationCanceledException)
         {
             // It says what it could read.
         }
@@ -125,11 +137,11 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
 
     private static async Task<string> TextOf(Process process, CancellationToken cancellation)
     {
-        var buffer = ArrayPool<char>.Shared.Rent(FileText.Longest);
+        var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.Longest);
         try
         {
-            var count = await process.StandardOutput.ReadBlockAsync(buffer.AsMemory(..FileText.Longest), cancellation);
-            return new string(buffer, 0, count).Replace("\0", "", StringComparison.Ordinal);
+            var count = await process.StandardOutput.ReadBlockAsync(buffer.AsMemory(..FileTextOutput.Longest), cancellation);
+            return new string(buffer, 0, count);
         }
         finally
         {
@@ -170,4 +182,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
 
     [LoggerMessage(LogLevel.Warning, "Reading the text of a file took too long. What was not read is not searched")]
     private partial void TookTooLong();
+
+    [LoggerMessage(LogLevel.Warning, "The text of a file was not read, because other files took all the time. It is stored, and marked as unread")]
+    private partial void NoReaderFree();
 }

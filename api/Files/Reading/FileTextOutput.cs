@@ -1,0 +1,119 @@
+using NetworkBackend.Files;
+
+namespace NetworkBackend.Api.Files.Reading;
+
+/// <summary>The kinds of text in a file, as in <see cref="FileText"/>. Each value is the character that stands for it between the processes.</summary>
+internal enum TextKind
+{
+    Searched = 's',
+    Unsearched = 'u',
+    Author = 'a',
+    Title = 't',
+}
+
+/// <summary>
+/// What the reading process writes to the server, as it goes: text, in which a control character and a letter announce another kind. It ends anywhere if the
+/// process is stopped, and what came before counts.
+/// </summary>
+internal sealed class FileTextOutput(TextWriter output)
+{
+    /// <summary>The most characters of the output. Each kind's limit includes the announcements.</summary>
+    public const int Longest = 2 * (FileText.Longest + LongestProperties);
+
+    private const char Announcement = '\u0001';
+    private const int AnnouncementLength = 2;
+    private const int LongestProperties = 2000;
+
+    private readonly HashSet<(TextKind Kind, string Text)> properties = [];
+    private readonly Dictionary<TextKind, int> left = new()
+    {
+        [TextKind.Searched] = FileText.Longest,
+        [TextKind.Unsearched] = FileText.Longest,
+        [TextKind.Author] = LongestProperties,
+        [TextKind.Title] = LongestProperties,
+    };
+
+    private TextKind current = TextKind.Searched;
+    private bool hasMissed;
+    private bool hasText;
+
+    /// <summary>True if the file has a picture of any size. Without text beside it, that is what the file says.</summary>
+    public bool HasPicture { get; set; }
+
+    /// <summary>False if readers can see something that was not read.</summary>
+    public bool IsWhole => !hasMissed && (hasText || !HasPicture);
+
+    /// <summary>True when more text would be of no use.</summary>
+    public bool IsFull => hasMissed && left[TextKind.Searched] <= 0;
+
+    /// <summary>Reads the output of a process.</summary>
+    /// <param name="written">All that it wrote.</param>
+    /// <param name="isWhole">True if it said that it has read everything.</param>
+    public static FileText Parse(string written, bool isWhole)
+    {
+        var parts = $"{(char)TextKind.Searched}{written}".Split(Announcement).Where(it => it.Length > 0).ToLookup(it => (TextKind)it[0], it => it[1..]);
+        string All(TextKind kind) => string.Concat(parts[kind]);
+        string Listed(TextKind kind) => string.Join(", ", All(kind).Split('\n', StringSplitOptions.RemoveEmptyEntries));
+
+        var (text, unsearched) = (All(TextKind.Searched), All(TextKind.Unsearched));
+        var reading = (isWhole, HasText: !string.IsNullOrWhiteSpace(text)) switch
+        {
+            (true, true) => FileReading.Everything,
+            (false, true) => FileReading.Beginning,
+            (true, false) when !string.IsNullOrWhiteSpace(unsearched) => FileReading.Everything,
+            _ => FileReading.Nothing,
+        };
+        return new(text, reading) { Unsearched = unsearched, Authors = Listed(TextKind.Author), Title = Listed(TextKind.Title) };
+    }
+
+    public void Write(TextKind kind, string text)
+    {
+        var room = left[kind] - (kind == current ? 0 : AnnouncementLength);
+        var kept = Cut(text.Replace('\0', ' ').Replace(Announcement, ' '), Math.Max(0, room));
+        hasMissed |= kept.Length < text.Length;
+        hasText |= kind == TextKind.Searched && !string.IsNullOrWhiteSpace(kept);
+        left[kind] = kept.Length < text.Length ? 0 : left[kind];
+        if (kept.Length == 0)
+        {
+            return;
+        }
+
+        if (kind != current)
+        {
+            output.Write([Announcement, (char)kind]);
+            current = kind;
+        }
+
+        output.Write(kept);
+        left[kind] = Math.Min(left[kind], room - kept.Length);
+    }
+
+    /// <summary>Writes a text of its own, unless it is empty.</summary>
+    public void WriteLine(TextKind kind, string? text)
+    {
+        if (!string.IsNullOrWhiteSpace(text))
+        {
+            Write(kind, $"{text}\n");
+        }
+    }
+
+    /// <summary>Writes an author or a title once: to be shown, and to be checked like all other text.</summary>
+    public void WriteProperty(TextKind kind, string? text)
+    {
+        var line = string.Join(' ', (text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        if (line.Length > 0 && properties.Add((kind, line)))
+        {
+            WriteLine(kind, line);
+            WriteLine(TextKind.Unsearched, line);
+        }
+    }
+
+    /// <summary>Notes that readers can see something that is not read, such as a scanned page.</summary>
+    public void Missed() => hasMissed = true;
+
+    public void Flush() => output.Flush();
+
+    /// <summary>Never within a character of two code units, which no database stores.</summary>
+    private static string Cut(string text, int longest) =>
+        text.Length <= longest ? text : text[..(longest > 0 && char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest)];
+}

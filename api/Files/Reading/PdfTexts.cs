@@ -1,0 +1,169 @@
+using System.Text.RegularExpressions;
+using System.Xml;
+using System.Xml.Linq;
+using UglyToad.PdfPig;
+using UglyToad.PdfPig.AcroForms;
+using UglyToad.PdfPig.AcroForms.Fields;
+using UglyToad.PdfPig.Annotations;
+using UglyToad.PdfPig.Content;
+using UglyToad.PdfPig.DocumentLayoutAnalysis.TextExtractor;
+using UglyToad.PdfPig.Tokens;
+
+namespace NetworkBackend.Api.Files.Reading;
+
+/// <summary>Reads what readers can see in a PDF: pages, filled fields, comments and properties.</summary>
+internal static partial class PdfTexts
+{
+    private const string DublinCore = "http://purl.org/dc/elements/1.1/";
+
+    /// <summary>A blank page can have a background and a few lines. Letters that were drawn as shapes are more.</summary>
+    private const int MostShapesOfABlankPage = 4;
+
+    public static void Write(byte[] file, FileTextOutput output)
+    {
+        using var pdf = PdfDocument.Open(file, new ParsingOptions { UseLenientParsing = true, SkipMissingFonts = true });
+        List<string> typed = [];
+        Try(output, () => WriteProperties(pdf, output));
+        Try(output, () => typed.AddRange(FilledFields(pdf, output)));
+        output.WriteLine(TextKind.Searched, string.Join('\n', typed));
+        var filled = typed.ToHashSet();
+        for (var number = 1; number <= pdf.NumberOfPages && !output.IsFull; number++)
+        {
+            Try(output, () => WritePage(pdf, pdf.GetPage(number), filled, output));
+        }
+    }
+
+    /// <summary>The other parts of a damaged file can be intact.</summary>
+    private static void Try(FileTextOutput output, Action read)
+    {
+        try
+        {
+            read();
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            output.Missed();
+        }
+
+        output.Flush();
+    }
+
+    /// <summary>A PDF can have its properties twice: in the document information, and as XMP.</summary>
+    private static void WriteProperties(PdfDocument pdf, FileTextOutput output)
+    {
+        output.WriteProperty(TextKind.Author, pdf.Information.Author);
+        output.WriteProperty(TextKind.Title, pdf.Information.Title);
+        output.WriteLine(TextKind.Unsearched, pdf.Information.Subject);
+        output.WriteLine(TextKind.Unsearched, pdf.Information.Keywords);
+        if (pdf.Advanced.TryGetEmbeddedFiles(out var attached) && attached.Count > 0)
+        {
+            output.Missed();
+        }
+
+        if (!pdf.TryGetXmpMetadata(out var xmp))
+        {
+            return;
+        }
+
+        // PdfPig's own parser takes XMP for Latin-1.
+        using var xml = XmlReader.Create(new MemoryStream(xmp.GetXmlMemory().TrimEnd((byte)0).ToArray()));
+        foreach (var property in XDocument.Load(xml).Descendants().Where(it => it.Name.NamespaceName == DublinCore))
+        {
+            foreach (var value in property.DescendantsAndSelf().Where(it => !it.HasElements).Select(it => it.Value))
+            {
+                WriteProperty(property.Name.LocalName, value, output);
+            }
+        }
+    }
+
+    private static void WriteProperty(string name, string value, FileTextOutput output)
+    {
+        if (name is "creator" or "title")
+        {
+            output.WriteProperty(name == "creator" ? TextKind.Author : TextKind.Title, value);
+        }
+        else if (name is "description" or "subject")
+        {
+            output.WriteLine(TextKind.Unsearched, value);
+        }
+    }
+
+    private static IEnumerable<string> FilledFields(PdfDocument pdf, FileTextOutput output)
+    {
+        if (!pdf.TryGetForm(out var form))
+        {
+            return [];
+        }
+
+        if (form.Dictionary.Data.ContainsKey("XFA"))
+        {
+            output.Missed(); // the values of such forms are in a format of their own
+        }
+
+        return form.GetFields().SelectMany(ValuesOf);
+    }
+
+    private static IEnumerable<string> ValuesOf(AcroFieldBase field) => field switch
+    {
+        AcroTextField { Value: { } typed } => [typed],
+        AcroComboBoxField chosen => chosen.SelectedOptions,
+        AcroListBoxField chosen => chosen.SelectedOptions,
+        _ => [],
+    };
+
+    private static void WritePage(PdfDocument pdf, Page page, HashSet<string> filled, FileTextOutput output)
+    {
+        var text = Hyphens().Replace(ContentOrderTextExtractor.GetText(page), "");
+        output.WriteLine(TextKind.Searched, text);
+
+        // Without text, a page with anything on it is a picture, or has letters that were drawn as shapes.
+        if (string.IsNullOrWhiteSpace(text) ? !IsBlank(page) : IsMostlyPicture(page))
+        {
+            output.Missed();
+        }
+
+        foreach (var annotation in page.GetAnnotations())
+        {
+            WriteAnnotation(pdf, annotation, filled, output);
+        }
+    }
+
+    private static bool IsBlank(Page page) => page.NumberOfImages == 0 && page.Paths.Count(it => !it.IsClipping) <= MostShapesOfABlankPage;
+
+    /// <summary>Some scanners cut a page into strips, so the pictures count together.</summary>
+    private static bool IsMostlyPicture(Page page) => page.GetImages().Sum(it => it.BoundingBox.Area) > page.Width * page.Height / 2;
+
+    /// <summary>In a field, <c>T</c> is its name. In all other annotations it is who wrote them (ISO 32000, 12.5.6.2).</summary>
+    private static void WriteAnnotation(PdfDocument pdf, Annotation annotation, HashSet<string> filled, FileTextOutput output)
+    {
+        output.WriteLine(TextKind.Unsearched, annotation.Content);
+        if (annotation.Type is AnnotationType.FileAttachment or AnnotationType.Stamp or AnnotationType.Ink)
+        {
+            output.Missed();
+        }
+
+        if (annotation.Type != AnnotationType.Widget)
+        {
+            output.WriteProperty(TextKind.Author, TextOf(pdf, annotation.AnnotationDictionary, "T"));
+        }
+        else if (TextOf(pdf, annotation.AnnotationDictionary, "V") is { } typed && !filled.Contains(typed))
+        {
+            output.WriteLine(TextKind.Searched, typed); // merged files can have fields that their form does not list
+        }
+    }
+
+    private static string? TextOf(PdfDocument pdf, DictionaryToken dictionary, string key)
+    {
+        var token = dictionary.Data.GetValueOrDefault(key);
+        return (token is IndirectReferenceToken reference ? pdf.Structure.GetObject(reference.Data).Data : token) switch
+        {
+            StringToken text => text.Data,
+            HexToken text => text.Data,
+            _ => null,
+        };
+    }
+
+    /// <summary>Hyphens at the end of a line, within a word.</summary>
+    [GeneratedRegex(@"(?<=\p{L})[-\u00AD]\s*\n\s*(?=\p{Ll})")]
+    private static partial Regex Hyphens();
+}

@@ -1,0 +1,199 @@
+using System.Globalization;
+using System.Text;
+using System.Xml;
+
+namespace NetworkBackend.Api.Files.Reading;
+
+/// <summary>Reads one part of a document, and sorts its text: what is there to be read, and what readers can find besides.</summary>
+/// <param name="part">Its kind.</param>
+/// <param name="isEmbedded">True in a document within another one. Nothing of it is searched.</param>
+/// <param name="output">Takes the text.</param>
+internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutput output)
+{
+    /// <summary>Shorter numbers identify nobody. A telephone number has eight digits.</summary>
+    private const double SmallestNumber = 1e7;
+
+    /// <summary>Beyond this, a spreadsheet has lost digits.</summary>
+    private const double LargestNumber = 1e15;
+
+    /// <summary>The open elements, by their local names.</summary>
+    private readonly Stack<string> open = new();
+
+    /// <summary>The paragraph before tracked changes, with hidden words. The check needs whole sentences: a name, and what is said of the person.</summary>
+    private readonly StringBuilder original = new();
+
+    private readonly PictureSizes pictures = new();
+    private bool hasHiddenWords;
+    private bool isHiddenRun;
+    private bool hasText;
+    private string? cellType;
+
+    private TextKind Kind => isEmbedded || part == DocumentPart.Remarks || open.Any(it => it is "annotation" or "tracked-changes")
+        ? TextKind.Unsearched : TextKind.Searched;
+
+    public void Write(XmlReader xml)
+    {
+        while (!output.IsFull && xml.Read())
+        {
+            switch (xml.NodeType)
+            {
+                case XmlNodeType.Element:
+                    Begin(xml);
+                    break;
+                case XmlNodeType.EndElement:
+                    End(open.Pop());
+                    break;
+                case XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.Whitespace or XmlNodeType.SignificantWhitespace when open.Count > 0:
+                    Take(xml.Value, open.Peek());
+                    break;
+            }
+        }
+
+        output.HasPicture |= pictures.HasAny;
+        if (part != DocumentPart.Remarks && (pictures.HasLarge || (pictures.HasAny && !hasText && part is DocumentPart.Page or DocumentPart.Html)))
+        {
+            output.Missed();
+        }
+    }
+
+    private void Begin(XmlReader xml)
+    {
+        var (name, isEmpty) = (xml.LocalName, xml.IsEmptyElement);
+        pictures.Begin(xml);
+        cellType = name == "c" ? xml.GetAttribute("t") : cellType;
+        isHiddenRun |= name == "vanish" && open.Contains("r");
+        while (xml.MoveToNextAttribute())
+        {
+            TakeAttribute(name, xml.LocalName, xml.Value);
+        }
+
+        if (name is "br" or "tab" or "line-break" || (name == "s" && part == DocumentPart.OpenDocument))
+        {
+            TakeWords(name == "s" ? " " : "\n");
+        }
+
+        if (!isEmpty)
+        {
+            open.Push(name);
+        }
+    }
+
+    private void End(string name)
+    {
+        pictures.End(name);
+        isHiddenRun &= name != "r";
+        if (name is "p" or "h" or "si" or "is" or "text" or "li" or "td" or "th" or "div" or "h1" or "h2" or "h3" or "h4" or "h5" or "h6" or "title"
+            && part != DocumentPart.Properties)
+        {
+            output.Write(Kind, "\n");
+            output.WriteLine(TextKind.Unsearched, hasHiddenWords ? original.ToString() : null);
+            original.Clear();
+            hasHiddenWords = false;
+        }
+    }
+
+    private void Take(string text, string element)
+    {
+        switch (part, element)
+        {
+            case (_, "author") when text.StartsWith("tc={", StringComparison.Ordinal):
+                break; // Excel's id of a thread, whose people are in another part
+            case (not DocumentPart.Html, "creator" or "initial-creator" or "lastModifiedBy" or "author" or "Manager"):
+                output.WriteProperty(TextKind.Author, text);
+                break;
+            case (DocumentPart.Properties, "title"):
+                output.WriteProperty(isEmbedded ? TextKind.Unsearched : TextKind.Title, text);
+                break;
+            case (DocumentPart.Properties, "subject" or "description" or "keywords" or "keyword" or "Company" or "lpwstr" or "user-defined"):
+            case (DocumentPart.OpenDocument, "desc" or "title") when open.Contains("frame"):
+                output.WriteLine(TextKind.Unsearched, text);
+                break;
+            case (DocumentPart.Shown or DocumentPart.Remarks, "v"):
+                TakeValue(text);
+                break;
+            case (DocumentPart.Shown, "oddHeader" or "oddFooter" or "evenHeader" or "evenFooter" or "firstHeader" or "firstFooter"):
+                output.WriteLine(Kind, text.Replace("&L", "\n", StringComparison.Ordinal).Replace("&C", "\n", StringComparison.Ordinal)
+                    .Replace("&R", "\n", StringComparison.Ordinal)); // the codes for left, centre and right
+                break;
+            case (DocumentPart.Page or DocumentPart.Shown or DocumentPart.Remarks, "t" or "delText" or "instrText" or "delInstrText" or "text"):
+            case (DocumentPart.OpenDocument, not "binary-data") when open.Any(it => it is "p" or "h"):
+            case (DocumentPart.Html, not ("script" or "style")):
+                TakeWords(text);
+                break;
+        }
+    }
+
+    private void TakeWords(string words)
+    {
+        var isHidden = isHiddenRun || open.Any(it => it is "del" or "moveFrom" or "instrText");
+        hasHiddenWords |= isHidden;
+        if (isHidden || !open.Any(it => it is "ins" or "moveTo"))
+        {
+            original.Append(words);
+        }
+
+        if (!isHidden)
+        {
+            output.Write(Kind, words);
+            hasText |= !string.IsNullOrWhiteSpace(words) && !open.Contains("head");
+        }
+    }
+
+    /// <summary>The value of a cell or of a chart. Of the type <c>s</c> it is only the index of a shared text.</summary>
+    private void TakeValue(string value)
+    {
+        if (cellType == "str" || open.Contains("strCache"))
+        {
+            output.WriteLine(Kind, value);
+        }
+        else if (cellType is null or "n")
+        {
+            TakeNumber(value);
+        }
+    }
+
+    /// <summary>
+    /// A spreadsheet stores a typed identity or telephone number as a number: without a first zero or plus, and in some programs with an exponent. Whole
+    /// thousands are amounts.
+    /// </summary>
+    private void TakeNumber(string value)
+    {
+        if (!double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            || number is < SmallestNumber or >= LargestNumber || !double.IsInteger(number))
+        {
+            return;
+        }
+
+        var digits = number.ToString("0", CultureInfo.InvariantCulture);
+        var typed = digits.Length switch
+        {
+            8 when digits.EndsWith("000", StringComparison.Ordinal) => null,
+            10 when digits.StartsWith("47", StringComparison.Ordinal) => $"+{digits}",
+            10 => $"0{digits}",
+            _ => digits,
+        };
+
+        // The semicolon keeps the numbers of several cells from being read as one.
+        output.WriteLine(TextKind.Unsearched, typed is null ? null : $"{typed};");
+    }
+
+    private void TakeAttribute(string element, string name, string value)
+    {
+        switch (element, name)
+        {
+            case ("vanish", "val") when value is "0" or "false":
+                isHiddenRun = false;
+                break;
+            case (_, "author") or ("cmAuthor" or "author", "name") or ("person", "displayName"):
+                output.WriteProperty(TextKind.Author, value);
+                break;
+            case ("table-cell", "value") or ("n", "v"):
+                TakeNumber(value);
+                break;
+            case (_, "descr" or "alt" or "current-value") or ("sheet", "name") or ("s", "v"):
+            case (_, "Target" or "href") when value.StartsWith("mailto:", StringComparison.Ordinal) || value.StartsWith("tel:", StringComparison.Ordinal):
+                output.WriteLine(TextKind.Unsearched, value);
+                break;
+        }
+    }
+}

@@ -1,0 +1,184 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Activities.Access;
+
+/// <summary>Whoever once had a private link can lose it, and only the participant's own link shows what is stored.</summary>
+[Collection("site")]
+public class LosingAPrivateLink(RunningGateway gateway)
+{
+    private const string Note = "Går på metadon";
+
+    [Theory, OnDatabases]
+    public Task happens_to_a_stranger_at_a_mistyped_address(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    {
+        var (_, _, there) = await RegisteringByName.Open(on, 5);
+        var (wrong, right) = (on.Mailbox("feil"), on.Mailbox("rett"));
+        using var kari = await on.SignUp(there, "Kari", wrong);
+        var strangers = await on.MailedLink(wrong);
+
+        await kari.Press("Lagre det jeg har rettet", ("epost", right), ("merknad", Note));
+
+        Assert.Contains("ny lenke", kari.Text, StringComparison.Ordinal);
+        Assert.Null(await on.Behind(strangers));
+        Assert.Equal(kari.Link(), await on.MailedLink(right));
+        Assert.Contains(Note, await on.Behind(kari.Link()), StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public async Task is_not_undone_by_staff_who_had_the_list_open()
+    {
+        var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var right = gateway.Mailbox("rett");
+        using var kari = await gateway.SignUp(there, "Kari", gateway.Mailbox("feil"));
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
+        await kari.Press("Lagre det jeg har rettet", ("epost", right));
+
+        await organiser.Press("Lagre endringen", ("merknad", Note));
+
+        Assert.Matches($"(?s){right}.*{Note}", await gateway.Behind(kari.Link()));
+    }
+
+    [Fact]
+    public async Task is_not_needed_to_hide_what_a_list_adds_to_a_sign_up()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("kari");
+        using var stranger = await gateway.SignUp(there, "Kari Hansen", address);
+        object row = new { mode = "physical", name = "Kari Hansen", email = address, phone = "912 34 567", note = Note, externalId = "medlem-17" };
+        var id = (await editor.Post($"{there}/registrations", row)).IsStatus(200).Text("id");
+
+        await stranger.Open(stranger.Link());
+        Assert.DoesNotMatch($"{Note}|912 34 567|medlem-17", stranger.Page.DocumentElement.OuterHtml);
+        await stranger.Press("Lagre det jeg har rettet");
+        Assert.Equal(Note, (await editor.Get($"{there}/registrations/{id}")).Text("note"));
+    }
+
+    [Fact]
+    public async Task does_not_happen_to_somebody_who_clicks_twice()
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 5);
+        using var kari = await gateway.SignUp(there, "Kari", "912 34 567");
+        var (form, old) = (kari.Page, kari.Link());
+        using var stranger = await gateway.Visit(old);
+
+        await kari.Press("Lag ny lenke");
+        var first = kari.Link();
+        kari.Page = form;
+        await kari.Press("Lag ny lenke");
+        await stranger.Press("Lag ny lenke");
+
+        Assert.NotEqual(old, first);
+        Assert.Equal(first, kari.Link());
+        Assert.DoesNotContain("/pamelding/", stranger.Address, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""{ "phone": "900 00 001" }""", true), InlineData("""{ "email": "" }""", true)]
+    [InlineData("""{ "phone": "+47 90000000", "email": "KARI@senteret.example", "name": "Kari Nes", "note": "Tolk" }""", false)]
+    public async Task happens_with_another_address_or_number_only(string correction, bool isReplaced)
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var made = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", phone = "900 00 000", email = "kari@senteret.example" });
+
+        var corrected = (await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))).IsStatus(200);
+
+        Assert.Equal(isReplaced, await gateway.Behind(made.Text("privateLink")) is null);
+        Assert.Equal(isReplaced, corrected.Json.TryGetProperty("privateLink", out var link) && await gateway.Behind(link.GetString()!) is not null);
+    }
+
+    [Fact]
+    public async Task happens_through_the_API_once_for_each_request_and_is_in_the_audit_log()
+    {
+        var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("kari");
+        var made = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", email = address, note = Note });
+        var (own, place) = (await gateway.MailedLink(address), $"{there}/registrations/{made.Text("id")}/private-link");
+        (string, string) key = ("Idempotency-Key", gateway.Name("link"));
+
+        var replaced = (await editor.Post(place, null, key)).IsStatus(200).Text("privateLink");
+
+        Assert.Equal(replaced, (await editor.Post(place, null, key)).Text("privateLink"));
+        Assert.Equal((null, null), (await gateway.Behind(own), await gateway.Behind(made.Text("privateLink"))));
+        Assert.DoesNotContain(Note, await gateway.Behind(replaced), StringComparison.Ordinal);
+        Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(address, 2)), StringComparison.Ordinal);
+        var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit?limit=100");
+        Assert.Single(history.Items, it => it.ToString().Contains($"replaced the private link of {made.Text("id")}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task leaves_a_partner_the_seat_and_nothing_about_the_person()
+    {
+        var partner = await gateway.Member();
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
+        var (municipality, hers, theirs) = (await gateway.KeyFor(partner, "editor"), gateway.Mailbox("liv"), gateway.Mailbox("kommunen"));
+        var made = await municipality.Post($"{there}/registrations", new { mode = "physical", name = "Liv", email = hers, externalId = "17" });
+        var place = $"{there}/registrations/{made.Text("id")}";
+        (await editor.Patch(place, new { name = "Liv Hemmelig", note = Note })).IsStatus(200);
+        Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(hers)), StringComparison.Ordinal);
+        Assert.DoesNotMatch($"Hemmelig|{Note}|{hers}", await gateway.Behind(made.Text("privateLink")));
+
+        // Neither its own address nor a new link gives it more.
+        (await municipality.Patch(place, new { email = theirs })).IsStatus(200);
+        using var visitor = await gateway.Visit(await gateway.MailedLink(theirs));
+        await visitor.Press("Lag ny lenke");
+        Assert.Contains("Du har plass", visitor.Text, StringComparison.Ordinal);
+        Assert.DoesNotMatch($"Hemmelig|{Note}", visitor.Page.DocumentElement.OuterHtml);
+
+        var link = PrivateLink.Of(visitor.Link().Split('/')[^1]);
+        var corrected = await SendingPeopleWhoSignedUp.Grain(gateway, there).Correct(
+            new(link, gateway.Name("correct"), ""), new(made.Text("id")), new(null, hers, null, null, null), default);
+        Assert.Equal("registration.seat_only", corrected.Refusal?.Code);
+        await gateway.Begin(there);
+        (await editor.Post($"{place}/attend", null)).IsStatus(200);
+        (await municipality.Get($"{place}/certificate.md")).IsProblem(403, "registration.seat_only");
+        Assert.Contains("Det går ikke med denne lenken", await gateway.Behind($"{visitor.Link()}/kursbevis.docx"), StringComparison.Ordinal);
+        await visitor.Press("Slett meg");
+        Assert.False((await editor.Get(place)).Json.TryGetProperty("name", out _));
+    }
+
+    [Fact]
+    public async Task does_not_happen_to_the_participant_when_only_the_seat_link_is_replaced()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("kari");
+        var given = (await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", email = address })).Text("privateLink");
+        using var former = await gateway.Visit(given);
+
+        await former.Press("Lag ny lenke");
+
+        Assert.Null(await gateway.Behind(given));
+        Assert.Contains(address, await gateway.Behind(await gateway.MailedLink(address)), StringComparison.Ordinal);
+    }
+
+    /// <summary>Before 0.4.0, only the person id stood for the link of somebody who signed up.</summary>
+    [Fact]
+    public async Task happens_to_a_link_of_an_earlier_release_at_the_desk()
+    {
+        var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
+        using var kari = await gateway.SignUp(there, "Kari", "912 34 567", Note);
+        await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
+        {
+            await session.Execute($"UPDATE registrant SET link = NULL, seat_link = NULL WHERE activity = {there.Split('/')[^1]}");
+            await session.Commit();
+            return true;
+        });
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
+        string Shown() => new Uri(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!).AbsolutePath;
+        await organiser.Press("Vis personens egen lenke");
+        var shown = Shown();
+        Assert.Contains("Du har plass", await gateway.Behind(shown), StringComparison.Ordinal);
+        Assert.Contains(Note, await gateway.Behind(kari.Link()), StringComparison.Ordinal);
+
+        await organiser.Press("Lag ny lenke");
+
+        Assert.Equal((null, null), (await gateway.Behind(kari.Link()), await gateway.Behind(shown)));
+        Assert.Contains("Du har plass", await gateway.Behind(Shown()), StringComparison.Ordinal);
+    }
+}

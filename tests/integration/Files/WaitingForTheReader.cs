@@ -1,0 +1,47 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using NetworkBackend.Api.Files.Reading;
+using NetworkBackend.Files;
+
+namespace NetworkBackend.Tests.Files;
+
+/// <summary>One file is read at a time, and a request has only so long.</summary>
+public class WaitingForTheReader
+{
+    [Fact]
+    public async Task ends_with_an_unread_file_when_the_time_is_over()
+    {
+        using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
+        TaskCompletionSource began = new();
+        using CancellationTokenSource gone = new();
+        var hanging = reader.Read("application/pdf", 10, (_, stop) =>
+        {
+            began.SetResult();
+            return new TaskCompletionSource().Task.WaitAsync(stop);
+        }, new(), gone.Token);
+        await began.Task;
+
+        var time = With(TimeSpan.FromMilliseconds(50));
+        var second = await reader.Read("application/pdf", 10, (_, _) => throw new InvalidOperationException("it had its turn"), time, default);
+
+        Assert.Equal((FileReading.Nothing, false), (second.Reading, hanging.IsCompleted));
+        Assert.True(time.Left < TimeSpan.FromMilliseconds(50), "the next file of the request has less time");
+        await gone.CancelAsync();
+        await Task.WhenAny(hanging);
+    }
+
+    [Fact]
+    public async Task ends_a_reader_that_hangs()
+    {
+        using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
+        var text = await reader.Read(
+            "application/pdf", 10, (_, stop) => new TaskCompletionSource().Task.WaitAsync(stop), With(TimeSpan.FromMilliseconds(300)), default);
+        Assert.Equal(FileReading.Nothing, text.Reading);
+    }
+
+    private static ReadingTime With(TimeSpan left)
+    {
+        ReadingTime time = new();
+        time.Use(time.Left - left);
+        return time;
+    }
+}

@@ -1,0 +1,30 @@
+using NetworkBackend.Api.Offerings;
+using NetworkBackend.Offerings;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.Offerings;
+
+public class BeingInAFamilysCalendar
+{
+    [Fact]
+    public void says_nothing_that_names_the_group()
+    {
+        DateOnly monday = new(2027, 3, 1);
+        WeeklyTimes times = new(
+            [new([DayOfWeek.Monday], new(18, 0), new(20, 0))],
+            [
+                new(monday.AddDays(7), null, [], Reason: "Angstgruppa utgår"),
+                new(monday.AddDays(14), null, [new(new(19, 0), new(21, 0))], Reason: "Angstgruppa begynner senere"),
+            ],
+            monday, monday.AddDays(30));
+        OfferingFacts group = new(
+            OfferingKind.SelfHelpGroup, [new("nb", "Angstgruppa", "")], [], [], [], null, times, OfferingAccess.WalkIn, new("Hamar", null, null, []), null,
+            monday);
+        OfferingView offering = new(new("off-aaaaaaaa"), 1, new("kbt"), OfferingState.Published, group, TestClock.OrdinaryDay, [], []);
+
+        var entries = OfferingCalendarEndpoints.Entries(CalendarSeries.Of(offering, monday)).ToArray();
+
+        Assert.Equal(3, entries.Length);
+        Assert.All(entries, it => Assert.DoesNotContain("Angst", it.ToString(), StringComparison.Ordinal));
+    }
+}
