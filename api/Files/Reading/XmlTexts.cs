@@ -72,6 +72,12 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
             TakeWords(name == "s" ? " " : "\n");
         }
 
+        // A comment, a footnote or a text box: its first number must not run together with the date or the mark before it.
+        if (name == "p" && open.Any(it => it is "p" or "h"))
+        {
+            TakeWords("\n");
+        }
+
         if (!isEmpty)
         {
             open.Push(name);

@@ -33,6 +33,8 @@ public class SeeingWhatReadersSee
         { "docProps/core.xml", $"<title>Søknad {Number}</title>", false },
         { "styles.xml", $"<header><p>{Number}</p></header>", true },
         { "content.xml", $"<p>Hei<annotation><p>{Number}</p></annotation></p>", false },
+        { "content.xml", $"<p>Hei<annotation><date>2026-01-01T10:00:00</date><p>{Number}</p></annotation></p>", false },
+        { "content.xml", $"<p>Hei<note><note-citation>1</note-citation><note-body><p>{Number}</p></note-body></note></p>", true },
         { "content.xml", $"<tracked-changes><deletion><p>{Number}</p></deletion></tracked-changes>", false },
         { "content.xml", "<table-cell value='1019012480'><p>1,02E+09</p></table-cell>", false },
         { "OEBPS/1.xhtml", $"<p>Før&nbsp;og etter {Number}</p>", true },
