@@ -35,7 +35,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
     }
 
     /// <summary>Everything that the outsiders see, without ids and times.</summary>
-    private static async Task<string[]> Seen(RunningGateway on, string name, string phone, string number, Leaving leaving)
+    private static async Task<string> Seen(RunningGateway on, string name, string phone, string number, Leaving leaving)
     {
         var partner = await on.Member();
         var (editor, centre, there) = await RegisteringByName.Open(on, 12, new { id = partner, role = "co-organiser" });
@@ -69,15 +69,16 @@ public partial class LookingForSomebody(RunningGateway gateway)
 
         if (leaving == Leaving.Stays)
         {
-            await TakePlace(on, there);
+            await PutOff(on, there);
             seen.Add((await on.Mail(askers, 2)).Text);
+            await TakePlace(on, there);
             await Evaluate(on, there, participant);
             seen.AddRange([await Evaluate(on, there, asker), await Evaluate(on, there, asker)]);
             (await editor.Post($"{there}/hold", null, anyVersion)).IsStatus(200);
             Note(await on.Public.Get($"/v1/evidence/attendance?centre={centre}"));
         }
 
-        return [.. seen.Select(it => OfOneWorld().Replace(it, "…"))];
+        return OfOneWorld().Replace(string.Join('\n', seen), "…");
     }
 
     private static async Task Leave(Visitor participant, Client editor, string place, Leaving leaving)
@@ -90,6 +91,13 @@ public partial class LookingForSomebody(RunningGateway gateway)
         {
             await participant.Press(leaving == Leaving.SignsOff ? "Jeg kan ikke komme" : "Slett meg");
         }
+    }
+
+    /// <summary>Far ahead, because the e-mail about a change no longer asks for a choice once the activity has begun.</summary>
+    private static async Task PutOff(RunningGateway on, string there)
+    {
+        var to = (await on.Operator.Get(there)).Text("format");
+        (await on.Operator.Post($"{there}/shape", new { to, starts = "2099-06-01T10:00", reason = "Ny dag" }, anyVersion)).IsStatus(200);
     }
 
     private static async Task TakePlace(RunningGateway on, string there)
