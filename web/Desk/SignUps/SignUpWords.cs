@@ -79,7 +79,7 @@ internal static class SignUpWords
             "Denne lenka viser ikkje namn, telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer."];
         public string OthersHaveLink => words["Har andre fått lenken din?", "Har andre fått lenka di?"];
         public string NewLinkMeans => words[
-            "Lag en ny. Da virker ikke den gamle mer, og du beholder plassen.", "Lag ei ny. Då verkar ikkje den gamle meir, og du beheld plassen."];
+            "Lag en ny. Da virker ikke den gamle mer. Ingenting annet blir endret.", "Lag ei ny. Då verkar ikkje den gamle meir. Ikkje noko anna blir endra."];
         public string MakeNewLink => words["Lag ny lenke", "Lag ny lenke"];
         public string Appointment => words["Avtale", "Avtale"];
         public string NoThanks => words["Nei takk", "Nei takk"];
