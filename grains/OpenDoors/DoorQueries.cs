@@ -32,18 +32,9 @@ internal sealed class DoorQueries(IReadModel readModel, IEventStore store) : Gra
         return new(door, DoorDays.Week(hours, today), DoorDays.Exceptions(hours, today), hours.FirstVisit, hours.Checked);
     }
 
-    public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation)
-    {
-        var named = PlaceNames.Find(place);
-        if ((named.IsEmpty ? PlaceNames.Guess(place) : named) is not [var from, .. var others])
-        {
-            return null;
-        }
-
-        return new(
-            others.IsEmpty ? from.Name : from.FullName, Street.From(from, await Houses(cancellation), now), [.. others.Select(it => it.FullName)],
-            IsGuess: named.IsEmpty);
-    }
+    public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
+        Whereabouts.Sought(place) is { } sought
+            ? new(sought.Name, Street.From(sought.Place, await Houses(cancellation), now), sought.Others, sought.IsGuess) : null;
 
     public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -17,22 +17,11 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     public string? Address => Hours?.Address ?? Profile.Contact?.Address;
 
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
-    public Place? Place { get; } = Located(Hours?.Address ?? Profile.Contact?.Address, Profile);
+    public Place? Place { get; } = Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
     public double DistanceTo(House other) =>
         Place is { } here && other.Place is { } there ? here.DistanceTo(there) : Profile.Region == other.Profile.Region ? 0 : double.MaxValue;
-
-    private static Place? Located(string? address, CentreProfile profile)
-    {
-        ImmutableArray<Place> places = profile.Place is { } town ? PlaceNames.Find(town) : [];
-        if (places.IsEmpty && address is not null)
-        {
-            places = PlaceNames.Find(address[(address.LastIndexOf(',') + 1)..]);
-        }
-
-        return places.FirstOrDefault(it => it.Area == profile.Region) ?? places.FirstOrDefault();
-    }
 }
 
 /// <summary>All centres' doors: which are open, and which are near. Pure.</summary>
