@@ -37,9 +37,10 @@ public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends);
 /// </param>
 /// <param name="AsUsual">True to confirm that these days are as in other weeks. <paramref name="Times"/> is then empty.</param>
 /// <param name="Reason">What people read about it, e.g. <c>Stengt i jula</c>.</param>
+/// <param name="DespiteClosing">For an offering: true if it goes on although its centre is closed on these days.</param>
 [GenerateSerializer, Immutable, Alias("weekly-exception")]
 public sealed partial record WeeklyException(
-    DateOnly Date, DateOnly? Until, ImmutableArray<TimeOfDay> Times, bool AsUsual = false, string? Reason = null)
+    DateOnly Date, DateOnly? Until, ImmutableArray<TimeOfDay> Times, bool AsUsual = false, string? Reason = null, bool DespiteClosing = false)
 {
     /// <summary>The last day.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
