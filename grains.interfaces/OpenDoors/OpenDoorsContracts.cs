@@ -63,7 +63,7 @@ public sealed partial record OtherTelephone(OrganisationId Centre, string Teleph
 /// <summary>A centre's door at a moment.</summary>
 /// <param name="Centre">The centre.</param>
 /// <param name="State">What to say about it.</param>
-/// <param name="Opening">The opening that the state is about: the current one, today's next or last one; null for the other states.</param>
+/// <param name="Opening">The opening that the state is about: the current one, today's next or last one; null for the other states. It may span days.</param>
 /// <param name="Next">The next opening after today; null if there is none within two weeks.</param>
 /// <param name="ChangesAt">When the state changes next; the end of the day at the latest.</param>
 /// <param name="Town">The town, e.g. <c>Hamar</c>.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace NetworkBackend.Weekly;
 
@@ -15,35 +16,70 @@ public enum WeekOfMonth
 }
 
 /// <summary>A time of day that returns on some weekdays, in Norwegian local time.</summary>
-/// <param name="Days">The weekdays.</param>
+/// <param name="Days">The weekdays on which it starts.</param>
 /// <param name="Starts">When it starts.</param>
-/// <param name="Ends">When it ends, later on the same day.</param>
+/// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
 /// <param name="Every">1 for every week, 2 for every second week, counted from the week of <see cref="WeeklyTimes.From"/>.</param>
 /// <param name="OfMonth">Only in this week of the month; null for all.</param>
+/// <param name="Overnight">See <see cref="TimeOfDay.Overnight"/>.</param>
 [GenerateSerializer, Immutable, Alias("weekly-time")]
-public sealed partial record WeeklyTime(ImmutableArray<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends, int Every = 1, WeekOfMonth? OfMonth = null);
+public sealed partial record WeeklyTime(
+    ImmutableArray<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends, int Every = 1, WeekOfMonth? OfMonth = null, bool Overnight = false)
+{
+    /// <summary>From when to when it is on each of its days.</summary>
+    [JsonIgnore]
+    public TimeOfDay TimeOfDay => new(Starts, Ends, Overnight);
+}
 
-/// <summary>From when to when, on one day.</summary>
+/// <summary>From when to when. It belongs to the day on which it starts. From midnight to midnight is around the clock.</summary>
 /// <param name="Starts">When it starts.</param>
-/// <param name="Ends">When it ends, later on the same day.</param>
+/// <param name="Ends">When it ends; on the next day unless this is later than <paramref name="Starts"/>.</param>
+/// <param name="Overnight">True if somebody has confirmed that it ends on the next day. Only a time that <see cref="LooksLikeSlip"/> needs this.</param>
 [GenerateSerializer, Immutable, Alias("time-of-day")]
-public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends);
+public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Overnight = false)
+{
+    /// <summary>True if it ends at midnight or later.</summary>
+    [JsonIgnore]
+    public bool EndsNextDay => Ends <= Starts;
+
+    /// <summary>How long it lasts by the clock: at most 24 hours.</summary>
+    [JsonIgnore]
+    public TimeSpan Length => Ends == Starts ? TimeSpan.FromDays(1) : Ends - Starts;
+
+    /// <summary>
+    /// True if it ends on the next day, but is more likely a mistake: 15–09 for 9–15, or 09–03 for 9–15. Not so until midnight, a late evening (10–02)
+    /// and a night (20–08).
+    /// </summary>
+    [JsonIgnore]
+    public bool LooksLikeSlip => EndsNextDay && (Ends.ToTimeSpan().TotalHours, Length.TotalHours) is not ((0, _) or ( <= 6, <= 16) or ( <= 9, <= 12));
+}
 
 /// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
 /// <param name="Date">The day, or the first one.</param>
 /// <param name="Until">The last day; null for one day.</param>
-/// <param name="Times">
-/// The times instead; empty if nothing takes place. For several days, they apply to those that have times in other weeks, so that weekends stay closed.
-/// </param>
+/// <param name="Times">The times instead; empty if nothing takes place.</param>
 /// <param name="AsUsual">True to confirm that these days are as in other weeks. <paramref name="Times"/> is then empty.</param>
 /// <param name="Reason">What people read about it, e.g. <c>Stengt i jula</c>.</param>
 /// <param name="DespiteClosing">For an offering: true if it goes on although its centre is closed on these days.</param>
+/// <param name="OnClosedDays">
+/// Whether <paramref name="Times"/> also apply to days that have none in other weeks, and to public holidays. Null means true for one day, and false for
+/// several, so that shorter hours in July open no weekend.
+/// </param>
 [GenerateSerializer, Immutable, Alias("weekly-exception")]
 public sealed partial record WeeklyException(
-    DateOnly Date, DateOnly? Until, ImmutableArray<TimeOfDay> Times, bool AsUsual = false, string? Reason = null, bool DespiteClosing = false)
+    DateOnly Date, DateOnly? Until, ImmutableArray<TimeOfDay> Times, bool AsUsual = false, string? Reason = null, bool DespiteClosing = false,
+    bool? OnClosedDays = null)
 {
+    /// <summary>True if its times also apply to days that have none in other weeks.</summary>
+    [JsonIgnore]
+    public bool OpensClosedDays => OnClosedDays ?? Last == Date;
+
+    /// <summary>True if it says that nothing takes place.</summary>
+    [JsonIgnore]
+    public bool IsClosing => Times.IsEmpty && !AsUsual;
+
     /// <summary>The last day.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public DateOnly Last => Until ?? Date;
 
     /// <summary>Returns whether a day is among them.</summary>

@@ -27,13 +27,28 @@ internal static class DoorDays
             return (hours?.Visits == Visits.NoVisits ? DoorState.NoVisits : DoorState.RingFirst, null, null, midnight);
         }
 
-        var day = On(hours, today);
-        var next = Enumerable.Range(1, DaysToNextOpening).SelectMany(it => On(hours, today.AddDays(it)).Openings).FirstOrDefault();
-        var opening = day.Openings.FirstOrDefault(it => now < it.Closes) ?? day.Openings.LastOrDefault();
-        return day.IsUncertain ? (DoorState.RingFirst, null, next, midnight)
+        var (opening, next) = (default(Opening), default(Opening));
+        foreach (var one in Openings(hours, today))
+        {
+            if (one.Opens >= midnight)
+            {
+                next = one;
+                break;
+            }
+
+            opening = opening is null || opening.Closes <= now ? one : opening;
+        }
+
+        if (opening is not null && opening.Opens <= now && now < opening.Closes)
+        {
+            return (DoorState.Open, opening, next, opening.Closes < midnight ? opening.Closes : midnight);
+        }
+
+        return On(hours, today).IsUncertain ? (DoorState.RingFirst, null, next, midnight)
+            : UncertainUntil(hours.Week, today.AddDays(-1)) is { } until && now < until
+                ? (DoorState.RingFirst, null, next, now < opening?.Opens && opening.Opens < until ? opening.Opens : until)
             : opening is null ? (DoorState.ClosedToday, null, next, midnight)
             : now >= opening.Closes ? (DoorState.HasClosed, opening, next, midnight)
-            : now >= opening.Opens ? (DoorState.Open, opening, next, opening.Closes)
             : (DoorState.OpensLater, opening, next, opening.Opens);
     }
 
@@ -60,9 +75,44 @@ internal static class DoorDays
     public static bool IsLeftOpen(WeeklyTimes week, DateOnly date) =>
         PublicHolidays.EveOn(date) is not null && week.On(date) is { Exception: null, Times.IsEmpty: false };
 
-    /// <summary>The opening hours of a day, if somebody has checked them recently enough for it.</summary>
+    /// <summary>
+    /// The openings of two weeks from the start of a day, with one that lasts from the day before. A door that stays open from one day into the next has
+    /// one opening.
+    /// </summary>
+    private static IEnumerable<Opening> Openings(CentreHours hours, DateOnly today)
+    {
+        var dayStarts = Oslo.EndOf(today.AddDays(-1));
+        Opening? joined = null;
+        foreach (var one in Enumerable.Range(-1, DaysToNextOpening + 2).SelectMany(it => On(hours, today.AddDays(it)).Openings))
+        {
+            if (joined is not null && one.Opens <= joined.Closes)
+            {
+                joined = one.Closes > joined.Closes ? joined with { Closes = one.Closes } : joined;
+                continue;
+            }
+
+            if (joined?.Closes > dayStarts)
+            {
+                yield return joined;
+            }
+
+            joined = one;
+        }
+
+        if (joined?.Closes > dayStarts)
+        {
+            yield return joined;
+        }
+    }
+
+    /// <summary>When the door would close on an eve that nobody has answered for, such as the night of 31 December; null on other days.</summary>
+    private static DateTimeOffset? UncertainUntil(WeeklyTimes week, DateOnly date) =>
+        IsLeftOpen(week, date) ? OpeningOf(date, week.On(date).Times[^1]).Closes : null;
+
+    /// <summary>The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.</summary>
     private static DoorDay On(CentreHours hours, DateOnly date) =>
-        hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked ? Said(hours.Week, date) : new(date, [], null, IsUncertain: true);
+        (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked) || hours.Week.On(date).Exception is { IsClosing: true }
+            ? Said(hours.Week, date) : new(date, [], null, IsUncertain: true);
 
     private static DoorDay Said(WeeklyTimes week, DateOnly date)
     {

@@ -5,7 +5,7 @@ namespace NetworkBackend.Weekly;
 
 /// <summary>What takes place on one day.</summary>
 /// <param name="Date">The day.</param>
-/// <param name="Times">The times, earliest first and without overlaps; empty if nothing takes place.</param>
+/// <param name="Times">The times that start on it, earliest first and without overlaps; empty if nothing takes place.</param>
 /// <param name="Exception">The exception that applies; null for none.</param>
 /// <param name="Holiday">The public holiday because of which nothing takes place; null for none.</param>
 internal sealed record DayOfWeeks(DateOnly Date, ImmutableArray<TimeOfDay> Times, WeeklyException? Exception, NamedDay? Holiday);
@@ -26,7 +26,7 @@ internal static class WeeklyDates
             return exception switch
             {
                 null or { AsUsual: true } => new(day, usual, exception, holiday),
-                { Until: { } last } when last > exception.Date && usual.IsEmpty => new(day, [], exception, holiday),
+                { OpensClosedDays: false } when usual.IsEmpty => new(day, [], exception, holiday),
                 _ => new(day, Joined(exception.Times), exception, null),
             };
         }
@@ -38,7 +38,7 @@ internal static class WeeklyDates
 
         /// <summary>The times of a day by its weekday alone, without exceptions and holidays.</summary>
         public ImmutableArray<TimeOfDay> Usual(DateOnly day) => !times.Applies(day) ? []
-            : Joined(times.Times.Where(it => it.Falls(day, times.From)).Select(it => new TimeOfDay(it.Starts, it.Ends)));
+            : Joined(times.Times.Where(it => it.Falls(day, times.From)).Select(it => it.TimeOfDay));
 
         /// <summary>True for the days between the first and the last one.</summary>
         public bool Applies(DateOnly day) => !(day < times.From) && !(day > times.Until);
@@ -58,25 +58,42 @@ internal static class WeeklyDates
             { } week => (day.Day - 1) / DaysOfWeek == (int)week,
         };
 
-    /// <summary>When a time of a day starts and ends. The clocks never change in the daytime, so that each exists once.</summary>
-    public static (DateTimeOffset Starts, DateTimeOffset Ends) InstantsOf(DateOnly day, TimeOfDay time) =>
-        (Oslo.InstantAt(day.ToDateTime(time.Starts)), Oslo.InstantAt(day.ToDateTime(time.Ends)));
+    /// <summary>
+    /// When a time of a day starts and ends. When the clocks change, a night is an hour shorter or longer, and skipped and repeated times are read as
+    /// calendars read them (RFC 5545, 3.3.5).
+    /// </summary>
+    public static (DateTimeOffset Starts, DateTimeOffset Ends) InstantsOf(DateOnly day, TimeOfDay time)
+    {
+        var local = day.ToDateTime(time.Starts);
+        var (starts, ends) = (Oslo.InstantAt(local), Oslo.InstantAt(local + time.Length));
+
+        // A start in the skipped hour moves an hour on, and may pass the end.
+        return (starts, ends > starts ? ends : starts + time.Length);
+    }
 
     private static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
-    /// <summary>Sorts times, and joins those that overlap or follow each other.</summary>
+    /// <summary>Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow each other instead.</summary>
     private static ImmutableArray<TimeOfDay> Joined(IEnumerable<TimeOfDay> times)
     {
         var joined = ImmutableArray.CreateBuilder<TimeOfDay>();
         foreach (var time in times.OrderBy(it => it.Starts))
         {
-            if (joined.Count > 0 && time.Starts <= joined[^1].Ends)
+            if (joined.Count == 0 || time.Starts - joined[^1].Starts > joined[^1].Length)
             {
-                joined[^1] = joined[^1] with { Ends = time.Ends > joined[^1].Ends ? time.Ends : joined[^1].Ends };
+                joined.Add(new(time.Starts, time.Ends));
+                continue;
             }
-            else
+
+            var together = time.Starts - joined[^1].Starts + time.Length;
+            if (together > TimeSpan.FromDays(1))
             {
-                joined.Add(time);
+                joined[^1] = joined[^1] with { Ends = time.Starts };
+                joined.Add(new(time.Starts, time.Ends));
+            }
+            else if (together > joined[^1].Length)
+            {
+                joined[^1] = joined[^1] with { Ends = time.Ends };
             }
         }
 

@@ -38,7 +38,7 @@ internal static class WeeklyRules
     }
 
     private static Refusal? Error(WeeklyTimes times, WeeklyTime time) =>
-        time.Ends <= time.Starts ? WeeklyRefusals.EndsTooEarly
+        IsSlip(time.TimeOfDay) ? WeeklyRefusals.EndsTooEarly
         : time is { Every: not 1, OfMonth: not null } ? WeeklyRefusals.TwoRhythms
         : time.Every != 1 && times.From is null ? WeeklyRefusals.NoFirstWeek
         : !HasDate(times with { Times = [time], Exceptions = [] }) ? WeeklyRefusals.NoDate
@@ -46,10 +46,12 @@ internal static class WeeklyRules
 
     private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
         exception.Last < exception.Date || exception.Last.DayNumber - exception.Date.DayNumber > LongestException ? WeeklyRefusals.ExceptionDays
-        : exception.Times.Any(it => it.Ends <= it.Starts) ? WeeklyRefusals.ExceptionEndsTooEarly
+        : exception.Times.Any(IsSlip) ? WeeklyRefusals.ExceptionEndsTooEarly
         : exception.AsUsual && !exception.Times.IsEmpty ? WeeklyRefusals.ExceptionBoth
         : earlier.Any(it => (it.Date, it.Last) == (exception.Date, exception.Last)) ? WeeklyRefusals.ExceptionTwice
         : null;
+
+    private static bool IsSlip(TimeOfDay time) => time is { LooksLikeSlip: true, Overnight: false };
 
     private static bool HasDate(WeeklyTimes times)
     {
@@ -65,7 +67,7 @@ internal static class WeeklyRefusals
 {
     public static Refusal EndsBeforeItBegins { get; } = new(RefusalKind.Invalid, "weekly.period", "`until` is before `from`.");
     public static Refusal EndsTooEarly { get; } = new(
-        RefusalKind.Invalid, "weekly.ends", "`ends` must be later than `starts`, on the same day. For a night, give two times.");
+        RefusalKind.Invalid, "weekly.ends", "`ends` is not later than `starts`. Correct it, or add `overnight: true` if it ends on the next day.");
     public static Refusal TwoRhythms { get; } = new(
         RefusalKind.Invalid, "weekly.rhythm", "A time is either every second week (`every`) or in one week of the month (`ofMonth`). Remove one of them.");
     public static Refusal NoFirstWeek { get; } = new(
@@ -75,7 +77,8 @@ internal static class WeeklyRefusals
     public static Refusal ExceptionDays { get; } = new(
         RefusalKind.Invalid, "weekly.exception_days", "`until` of an exception must be its `date` or later, and at most a year later.");
     public static Refusal ExceptionEndsTooEarly { get; } = new(
-        RefusalKind.Invalid, "weekly.exception_ends", "In the times of an exception, `ends` must be later than `starts`.");
+        RefusalKind.Invalid, "weekly.exception_ends",
+        "In the times of an exception, `ends` is not later than `starts`. Correct it, or add `overnight: true` if it ends on the next day.");
     public static Refusal ExceptionBoth { get; } = new(
         RefusalKind.Invalid, "weekly.exception_as_usual", "An exception is either `asUsual` or has `times` of its own. Remove one of them.");
     public static Refusal ExceptionTwice { get; } = new(
