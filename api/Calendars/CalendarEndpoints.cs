@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Problems;
-using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Web.Pictures;
@@ -21,7 +22,6 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static readonly TimeSpan back = TimeSpan.FromDays(366);
     private static readonly TimeSpan keptWhenCancelled = TimeSpan.FromDays(30);
     private static readonly TimeSpan refresh = TimeSpan.FromHours(1);
-    private static readonly ActivityFilter all = new(null, null, null, null, null, null);
 
     public static void Map(ApiRoutes routes)
     {
@@ -34,14 +34,14 @@ internal sealed class CalendarEndpoints : IEndpoints
     }
 
     private static async Task<FileResult> All(HttpContext http, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation) =>
-        File(http, "Aktiviteter", "all", await Read(grains, all, clock, cancellation), clock);
+        File(http, "Aktiviteter", "all", await Read(grains, SinceLastYear(clock), cancellation), clock);
 
     private static async Task<FileResult> OfCentre(
         OrganisationId id, HttpContext http, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
     {
         var centre = await grains.Centre(id).Get(cancellation);
         return centre.Succeeded
-            ? File(http, $"Aktiviteter: {centre.Value.Profile.Name}", id.Value, await Read(grains, all with { Centre = id }, clock, cancellation), clock)
+            ? File(http, $"Aktiviteter: {centre.Value.Profile.Name}", id.Value, await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation), clock)
             : centre.Refusal.ToProblem();
     }
 
@@ -49,55 +49,67 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var network = await grains.Network(id).Get(cancellation);
         return network.Succeeded
-            ? File(http, $"Aktiviteter: {network.Value.Profile.Name}", id.Value, await Read(grains, all with { Network = id }, clock, cancellation), clock)
+            ? File(http, $"Aktiviteter: {network.Value.Profile.Name}", id.Value, await Read(grains, SinceLastYear(clock) with { Network = id }, cancellation), clock)
             : network.Refusal.ToProblem();
     }
 
     private static async Task<FileResult> OfActivity(ActivityId id, HttpContext http, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
     {
-        var activity = await grains.Activity(id).Get(Caller.Public, cancellation);
-        return activity.Succeeded ? File(http, activity.Value.Profile.Title, id.Value, [activity.Value], clock) : activity.Refusal.ToProblem();
+        var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
+        return activity.Succeeded ? File(http, activity.Value[0].Activity!.Profile.Title, id.Value, activity.Value, clock) : activity.Refusal.ToProblem();
     }
 
     /// <summary>The file behind "Legg til i kalenderen". Families share calendars, so nothing in it says what the activity is.</summary>
     private static async Task<FileResult> Appointment(ActivityId id, HttpContext http, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
     {
         const string name = "Avtale";
-        var activity = await grains.Activity(id).Get(Caller.Public, cancellation);
+        var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
         return activity.Succeeded
-            ? File(http, name, "avtale", [activity.Value], clock, (it, _) => Entry(it, null) with { Title = name, Description = null, Kind = null })
+            ? File(http, name, "avtale", activity.Value, clock, (it, _) => Entry(it, null) with { Title = name, Description = null, Kind = null })
             : activity.Refusal.ToProblem();
     }
 
-    /// <summary>Reads all activities page by page, so that single queries stay short.</summary>
-    private static async Task<ImmutableArray<ActivityView>> Read(
-        IGrainFactory grains, ActivityFilter filter, TimeProvider clock, CancellationToken cancellation)
-    {
-        var found = ImmutableArray.CreateBuilder<ActivityView>();
-        ActivityCursor? before = null;
-        while (true)
-        {
-            var page = await grains.ActivityQueries.List(Caller.Public, filter with { From = clock.GetUtcNow() - back }, before, PageSize, cancellation);
-            found.AddRange(page);
-            if (page.Length < PageSize)
-            {
-                return found.ToImmutable();
-            }
+    private static AgendaSelection SinceLastYear(TimeProvider clock) =>
+        new(DateOnly.FromDateTime((clock.GetUtcNow() - back).UtcDateTime), AgendaSelection.Latest) { Part = AgendaPart.Activities };
 
-            before = new(page[^1].Dated, page[^1].Id);
+    /// <summary>Reads all occurrences page by page, so that single messages stay small.</summary>
+    private static async Task<ImmutableArray<Occurrence>> Read(IGrainFactory grains, AgendaSelection selection, CancellationToken cancellation)
+    {
+        var found = ImmutableArray.CreateBuilder<Occurrence>();
+        AgendaCursor? after = null;
+        do
+        {
+            var page = await grains.AgendaQueries.Read(selection, after, PageSize, cancellation);
+            found.AddRange(page.Items);
+            after = page.Next;
         }
+        while (after is not null);
+        return found.ToImmutable();
     }
 
+    /// <summary>Nobody keeps a month free, so an activity of which not even the days are known is left out.</summary>
     private static FileResult File(
-        HttpContext http, string name, string fileName, ImmutableArray<ActivityView> activities, TimeProvider clock,
+        HttpContext http, string name, string fileName, ImmutableArray<Occurrence> days, TimeProvider clock,
         Func<ActivityView, string, CalendarEntry>? entry = null)
     {
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var content = CalendarFile.Of(
             new(name, $"{site}{http.Request.Path}", "nb", refresh),
-            activities.Where(it => !IsLongCancelled(it, clock)).OrderBy(it => it.Dated).ThenBy(it => it.Id.Value, StringComparer.Ordinal)
-                .SelectMany(it => ActivityDates.Of(it, (starts, ends) => (entry ?? Entry)(it, site) with { Starts = starts, Ends = ends })));
+            days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock)).Select(it => On(it, (entry ?? Entry)(it.Activity!, site))));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
+    }
+
+    /// <summary>The entry of an activity on one of its days. The first day has the UID of the activity.</summary>
+    private static CalendarEntry On(Occurrence day, CalendarEntry whole)
+    {
+        var entry = whole with
+        {
+            Uid = day.Id == day.Activity!.Id.Value ? whole.Uid : string.Create(CultureInfo.InvariantCulture, $"{day.Day:yyyyMMdd}-{whole.Uid}"),
+            Starts = day.Starts,
+            Ends = day.Ends,
+            IsWholeDays = day.Precision == TimePrecision.Days,
+        };
+        return day.Cause == OccurrenceCause.Postponed ? entry with { Status = CalendarStatus.Postponed } : entry.In(day.State);
     }
 
     private static bool IsLongCancelled(ActivityView it, TimeProvider clock) =>
@@ -108,7 +120,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static CalendarEntry Entry(ActivityView it, string? site) => new(
         Uid: $"{it.Id}@activities.network-backend",
         Sequence: it.Sequence,
-        Status: StatusOf(it.State),
+        Status: CalendarStatus.Confirmed,
         Starts: it.Dated,
         Ends: it.Dated,
         Created: it.Created,
@@ -125,11 +137,4 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static string? OwnPage(ActivityView it) =>
         Uri.TryCreate(it.Profile.Url, UriKind.Absolute, out var own) && (own.Scheme == Uri.UriSchemeHttp || own.Scheme == Uri.UriSchemeHttps)
             ? it.Profile.Url : null;
-
-    private static CalendarStatus StatusOf(ActivityState state) => state switch
-    {
-        ActivityState.Cancelled => CalendarStatus.Cancelled,
-        ActivityState.Postponed => CalendarStatus.Postponed,
-        _ => CalendarStatus.Confirmed,
-    };
 }

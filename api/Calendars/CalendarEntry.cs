@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 
 namespace NetworkBackend.Api.Calendars;
 
@@ -49,6 +50,14 @@ internal sealed record CalendarEntry(
 
     /// <summary>The dates of a returning entry on which there is nothing.</summary>
     public ImmutableArray<DateTimeOffset> Without { get; init; } = [];
+
+    /// <summary>The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the title says it too.</summary>
+    public CalendarEntry In(OccurrenceState state) => state switch
+    {
+        OccurrenceState.Cancelled => this with { Status = CalendarStatus.Cancelled },
+        OccurrenceState.RingFirst => this with { Status = CalendarStatus.Tentative, Title = $"{Title}. Ring først" },
+        _ => this with { Status = CalendarStatus.Confirmed },
+    };
 }
 
 /// <summary>The status of a calendar entry.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
@@ -18,8 +19,8 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     private static readonly TimeSpan refresh = TimeSpan.FromHours(12);
 
     /// <summary>
-    /// Sequence numbers are seconds since then: they grow with each change of the offering itself. Its version also grows when somebody notes how many came,
-    /// and calendars would tell participants each time that their group has changed.
+    /// Sequence numbers are seconds since then: they grow with each change that its dates follow from. Its version also grows when somebody notes how many
+    /// came, and calendars would tell participants each time that their group has changed.
     /// </summary>
     private static readonly DateTimeOffset firstChange = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -32,14 +33,14 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
 
     private static async Task<FileResult> Of(OfferingId id, HttpContext http, IGrainFactory grains, CancellationToken cancellation)
     {
-        var calendar = await grains.OfferingQueries.Calendar(id, cancellation);
+        var calendar = await grains.AgendaQueries.Calendar(id, cancellation);
         return calendar.Succeeded ? File(http, "avtale", [calendar.Value]) : calendar.Refusal.ToProblem();
     }
 
     private static async Task<FileResult> OfCentre(OrganisationId id, HttpContext http, IGrainFactory grains, CancellationToken cancellation)
     {
         var centre = await grains.Centre(id).Get(cancellation);
-        return centre.Succeeded ? File(http, "avtaler", await grains.OfferingQueries.Calendar(id, cancellation)) : centre.Refusal.ToProblem();
+        return centre.Succeeded ? File(http, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation)) : centre.Refusal.ToProblem();
     }
 
     private static FileResult File(HttpContext http, string fileName, IEnumerable<OfferingCalendar> offerings)
@@ -52,39 +53,39 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     /// <summary>One entry for each time that returns, and one for each date that differs. Without its reason, which can name the group.</summary>
     internal static IEnumerable<CalendarEntry> Entries(OfferingCalendar it)
     {
-        foreach (var (number, series) in it.Series.Index())
+        foreach (var series in it.Series)
         {
-            var one = Entry(it, $"{number}", series.Starts, series.Ends);
-            yield return one with { Rule = RuleOf(series), Without = series.Without };
-            foreach (var date in series.Cancelled)
+            var part = series.Number.ToString(CultureInfo.InvariantCulture);
+            yield return Entry(it, part, series.Starts, series.Ends, it.State) with { Rule = RuleOf(series), Without = series.Without };
+            foreach (var date in series.Differing)
             {
-                yield return one with { Starts = date.Starts, Ends = date.Ends, InsteadOf = date.Starts, Status = CalendarStatus.Cancelled };
+                yield return Entry(it, part, date.Starts, date.Ends, date.State) with { InsteadOf = date.Starts };
             }
         }
 
         foreach (var date in it.Others)
         {
-            yield return Entry(it, date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture), date.Starts, date.Ends);
+            yield return Entry(it, date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture), date.Starts, date.Ends, date.State);
         }
     }
 
-    private static CalendarEntry Entry(OfferingCalendar it, string part, DateTimeOffset starts, DateTimeOffset ends)
+    private static CalendarEntry Entry(OfferingCalendar it, string part, DateTimeOffset starts, DateTimeOffset ends, OccurrenceState state)
     {
-        var (offering, place, title) = (it.Offering, it.Offering.Facts.Place, TitleOf(it.Offering.Facts.Kind));
-        return new(
+        var (offering, place) = (it.Offering, it.Offering.Facts.Place);
+        return new CalendarEntry(
             Uid: $"{offering.Id}-{part}@offerings.network-backend",
-            Sequence: (int)(offering.Changed - firstChange).TotalSeconds,
-            Status: it.IsInDoubt ? CalendarStatus.Tentative : CalendarStatus.Confirmed,
+            Sequence: (int)(it.Modified - firstChange).TotalSeconds,
+            Status: CalendarStatus.Confirmed,
             Starts: starts,
             Ends: ends,
             Created: offering.Changed,
-            Modified: offering.Changed,
-            Title: it.IsInDoubt ? $"{title}. Ring først" : title,
+            Modified: it.Modified,
+            Title: TitleOf(offering.Facts.Kind),
             Language: "nb",
             Description: null,
             Place: string.Join(", ", new[] { place.Venue, place.Address, place.Town }.OfType<string>()),
             Url: null,
-            Kind: null);
+            Kind: null).In(state);
     }
 
     private static string TitleOf(OfferingKind kind) => kind switch

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
@@ -12,7 +13,6 @@ using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Offerings;
 
@@ -32,31 +32,6 @@ internal sealed record OfferingListFilter(OrganisationId? Centre, Page Page) : I
         builder.Takes("centre", "Only offerings of this centre. Its own staff also see drafts.", typeof(OrganisationId));
         builder.TakesPage();
     }
-}
-
-/// <summary>The days and the place of a list of dates.</summary>
-internal sealed record OfferingDatesFilter(DateOnly From, DateOnly Until, string? Place, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
-{
-    private const int UsualDays = 7;
-    private const int MostDays = 62;
-
-    public static ValueTask<OfferingDatesFilter?> BindAsync(HttpContext http)
-    {
-        var query = new QueryReader(http);
-        var from = query.Day("from") ?? DateOnly.FromDateTime(NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow()));
-        var until = query.Day("to") ?? from.AddDays(UsualDays - 1);
-        var place = query.Text("place");
-        return new(new OfferingDatesFilter(from, until, place, query.Problem ?? (until.DayNumber - from.DayNumber is < 0 or >= MostDays ? tooLong : null)));
-    }
-
-    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
-    {
-        builder.Takes("from", "The first day, for example 2027-01-11. Without it, today.", typeof(DateOnly));
-        builder.Takes("to", "The last day, at most two months later. Without it, a week.", typeof(DateOnly));
-        builder.Takes("place", "A municipality, town or postcode in Norway, as people type it: what is on within 60 kilometres, and online.");
-    }
-
-    private static readonly Problem tooLong = new(422, "offerings.days", "`to` must be `from` or later, and at most two months later.");
 }
 
 internal sealed class OfferingEndpoints : IEndpoints
@@ -91,8 +66,8 @@ internal sealed class OfferingEndpoints : IEndpoints
 
     private static async Task<ApiResult<OfferingDatesResponse>> Dates(OfferingDatesFilter filter, IGrainFactory grains, CancellationToken cancellation)
     {
-        var days = await grains.OfferingQueries.Days(filter.Place, filter.From, filter.Until, cancellation);
-        return filter.Place is not null && days.Place is null ? noSuchPlace : OfferingDatesResponse.Of(days);
+        var agenda = await grains.AgendaQueries.Read(filter.Selection!, filter.Page.AfterOccurrence, filter.Page.Limit, cancellation);
+        return filter.Selection!.Place is not null && agenda.Place is null ? noSuchPlace : OfferingDatesResponse.Of(agenda, filter.Page.NextOf(agenda));
     }
 
     private static async Task<ApiResult<OfferingResponse>> Create(Write<OfferingRequest> write, IGrainFactory grains, CancellationToken cancellation)

@@ -102,6 +102,9 @@ internal sealed record OfferingDateChange
     [StringLength(200, MinimumLength = 1)]
     public string? Reason { get; init; }
 
+    /// <summary>True if it goes on although its centre is closed on this day. Without <c>times</c>, it is then at its usual time.</summary>
+    public bool DespiteClosing { get; init; }
+
     /// <summary>
     /// How many people came. Without <c>times</c> and <c>reason</c>, the day stays as it is. Only the centre sees the number; everybody sees the sum of a
     /// year that is over, from five people up.
@@ -111,9 +114,10 @@ internal sealed record OfferingDateChange
 
     /// <summary>True if it only says how many people came.</summary>
     [JsonIgnore]
-    public bool IsCount => Came is not null && Times.IsEmpty && Reason is null;
+    public bool IsCount => Came is not null && Times.IsEmpty && Reason is null && !DespiteClosing;
 
-    public WeeklyException On(DateOnly day) => new(day, null, [.. Times.Select(it => it.ToTime())], AsUsual: false, Reason);
+    public WeeklyException On(DateOnly day) =>
+        new(day, null, [.. Times.Select(it => it.ToTime())], AsUsual: DespiteClosing && Times.IsEmpty, Reason, DespiteClosing);
 }
 
 /// <summary>How many people came in a year that is over.</summary>
@@ -152,36 +156,5 @@ internal sealed record OfferingResponse(
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
             [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))])
         { Tag = EntityTag.Of(view.Version) };
-    }
-}
-
-/// <summary>Whether a date takes place.</summary>
-internal enum OfferingDateState
-{
-    On,
-    Cancelled,
-}
-
-/// <summary>A date of an offering.</summary>
-/// <param name="Offering">The offering.</param>
-/// <param name="Title">Its title.</param>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
-/// <param name="State">Whether it takes place.</param>
-/// <param name="Reason">What people read about a change; null if nothing changed.</param>
-internal sealed record OfferingDateResponse(
-    OfferingId Offering, string Title, DateTimeOffset Starts, DateTimeOffset Ends, OfferingDateState State, string? Reason);
-
-/// <summary>What is on during some days.</summary>
-/// <param name="Place">The place; null without one.</param>
-/// <param name="Others">Other places that may be meant, to ask which.</param>
-/// <param name="Items">The dates, earliest first.</param>
-internal sealed record OfferingDatesResponse(string? Place, ImmutableArray<string> Others, ImmutableArray<OfferingDateResponse> Items)
-{
-    public static OfferingDatesResponse Of(OfferingDays days)
-    {
-        var titles = days.Offerings.ToDictionary(it => it.Id, it => it.Facts.Texts.FirstOrDefault()?.Title ?? "");
-        return new(days.Place, days.OtherPlaces, [.. days.Dates.Select(it => new OfferingDateResponse(
-            it.Offering, titles[it.Offering], it.Starts, it.Ends, it.IsCancelled ? OfferingDateState.Cancelled : OfferingDateState.On, it.Reason))]);
     }
 }

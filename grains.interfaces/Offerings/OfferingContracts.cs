@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Changes;
@@ -150,50 +151,25 @@ public sealed partial record OfferingView(
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("offering", "/v1/offerings/{id}", "offering.changed", "offering.ended", "offering.published");
 
+    /// <summary>What somebody does to take part.</summary>
+    public WayToJoin Way => Facts switch
+    {
+        { Access: OfferingAccess.WalkIn, Place: { Town: null, Venue: null } } => WayToJoin.Call,
+        { Access: OfferingAccess.WalkIn } => WayToJoin.WalkIn,
+        { Access: OfferingAccess.SignUp } => WayToJoin.SignUp,
+        { Access: OfferingAccess.Referral } => WayToJoin.Referral,
+        _ => WayToJoin.ContactFirst,
+    };
+
     /// <summary>Returns whether so many days have passed since somebody checked it.</summary>
     public bool IsUncheckedFor(int days, DateOnly today) => (Facts.Checked ?? DateOnly.MinValue).AddDays(days) < today;
 }
 
-/// <summary>A date of an offering.</summary>
-/// <param name="Offering">The offering.</param>
-/// <param name="Starts">The start.</param>
-/// <param name="Ends">The end.</param>
-/// <param name="IsCancelled">True if it would usually take place, but does not.</param>
-/// <param name="Reason">What people read about the change; null if nothing changed.</param>
-/// <param name="IsUncertain">True on 24 and 31 December and Easter Saturday until its centre has said whether it takes place: people should ring first.</param>
-[GenerateSerializer, Immutable, Alias("offering-date")]
-public sealed partial record OfferingDate(
-    OfferingId Offering, DateTimeOffset Starts, DateTimeOffset Ends, bool IsCancelled, string? Reason, bool IsUncertain = false);
-
-/// <summary>What is on during some days.</summary>
-/// <param name="Place">The place as the public register writes it; null if none was named, or if it is none in Norway.</param>
-/// <param name="OtherPlaces">Other places that may be meant, to ask which.</param>
+/// <summary>The offerings of a centre with their dates, for its staff.</summary>
 /// <param name="Dates">The dates, earliest first.</param>
-/// <param name="Offerings">The offerings that they belong to, nearest first, then those without a place.</param>
+/// <param name="Offerings">All its offerings, also drafts and those that have ended.</param>
 [GenerateSerializer, Immutable, Alias("offering-days")]
-public sealed partial record OfferingDays(
-    string? Place, ImmutableArray<string> OtherPlaces, ImmutableArray<OfferingDate> Dates, ImmutableArray<OfferingView> Offerings);
-
-/// <summary>A time that returns, as calendars have it: a first date with a rule, and the dates that differ.</summary>
-/// <param name="Time">The rule.</param>
-/// <param name="Starts">The start of the first date.</param>
-/// <param name="Ends">The end of the first date.</param>
-/// <param name="Until">The end of the day of the last date; null if there is no last one. Some programs lose the last date if this is its start.</param>
-/// <param name="Without">Starts of dates on which there is nothing: public holidays, and days with other times.</param>
-/// <param name="Cancelled">The dates that were cancelled.</param>
-[GenerateSerializer, Immutable, Alias("offering-series")]
-public sealed partial record OfferingSeries(
-    WeeklyTime Time, DateTimeOffset Starts, DateTimeOffset Ends, DateTimeOffset? Until, ImmutableArray<DateTimeOffset> Without,
-    ImmutableArray<OfferingDate> Cancelled);
-
-/// <summary>An offering for a calendar.</summary>
-/// <param name="Offering">The offering.</param>
-/// <param name="Series">Its times.</param>
-/// <param name="Others">Dates with times of their own.</param>
-/// <param name="IsInDoubt">True if nobody has confirmed it for long: people should ring first.</param>
-[GenerateSerializer, Immutable, Alias("offering-calendar")]
-public sealed partial record OfferingCalendar(
-    OfferingView Offering, ImmutableArray<OfferingSeries> Series, ImmutableArray<OfferingDate> Others, bool IsInDoubt = false);
+public sealed partial record OfferingDays(ImmutableArray<Occurrence> Dates, ImmutableArray<OfferingView> Offerings);
 
 /// <summary>Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.</summary>
 [Alias("offering"), GrainKey<OfferingId>('v')]
@@ -211,6 +187,9 @@ public interface IOfferingGrain : IActsWhenDue
 
     /// <summary>Cancels one date, or gives it other times. No other date changes. Idempotent.</summary>
     [Alias("change-date")] Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
+
+    /// <summary>Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.</summary>
+    [Alias("go-on")] Task<Outcome<OfferingView>> GoOn(Command command, ImmutableArray<DateOnly> days, bool goesOn, CancellationToken cancellation);
 
     /// <summary>Notes how many people came on a day that is not in the future. Idempotent.</summary>
     [Alias("count")] Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation);
@@ -237,9 +216,7 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("list")] Task<ImmutableArray<OfferingView>> List(Caller by, OrganisationId? centre, string? after, int limit, CancellationToken cancellation);
 
-    /// <summary>
-    /// Returns the offerings of a centre with their dates. Its staff see all; others see what everybody may know and somebody has confirmed lately.
-    /// </summary>
+    /// <summary>Returns the offerings of a centre that the caller may see, with their dates. Activities do not stand in for dates here.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="centre">The centre.</param>
     /// <param name="from">Dates that end after this time.</param>
@@ -248,13 +225,4 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("days-of")] Task<OfferingDays> DaysOf(
         Caller by, OrganisationId centre, DateTimeOffset from, int days, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns what is on from one day to another, inclusive: near a place and online, or everywhere.</summary>
-    [Alias("days")] Task<OfferingDays> Days(string? place, DateOnly from, DateOnly until, CancellationToken cancellation);
-
-    /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
-    [Alias("calendar")] Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation);
-
-    /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
-    [Alias("calendar-of")] Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
 }

@@ -108,6 +108,13 @@ public interface IDoorQueries : IGrainWithStringKey
     /// <summary>The doors of all centres, open ones first.</summary>
     [Alias("now")] Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation);
 
+    /// <summary>The doors of some centres, open ones first. Closed and unknown centres are missing.</summary>
+    [Alias("some")] Task<ImmutableArray<Door>> Some(ImmutableArray<OrganisationId> centres, DateTimeOffset now, CancellationToken cancellation);
+
+    /// <summary>A few doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
+    [Alias("to-visit")]
+    Task<ImmutableArray<Door>> ToVisit(ImmutableArray<OrganisationId> preferred, int most, DateTimeOffset now, CancellationToken cancellation);
+
     /// <summary>What a centre's page says about visits; null for an unknown centre.</summary>
     [Alias("of")] Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
 

@@ -51,8 +51,11 @@ public sealed partial record Announced(ActivityId? Activity, ConsultationId? Con
 [Alias("update-queries"), GrainKey('q', "updates")]
 public interface IUpdateQueries : IGrainWithStringKey
 {
-    /// <summary>Returns what an update of this owner announces automatically; null if people wrote it.</summary>
-    [Alias("announced")] Task<Announced?> Announced(UpdateId update, OrganisationId owner, CancellationToken cancellation);
+    /// <summary>Returns what an update announces automatically; null if people wrote it.</summary>
+    [Alias("announced")] Task<Announced?> Announced(UpdateId update, CancellationToken cancellation);
+
+    /// <summary>Returns for each of some updates the activity that it announces, or null.</summary>
+    [Alias("announced-activities")] Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation);
 
     /// <summary>Returns those of the given centres for which nobody can answer at the desk.</summary>
     [Alias("unattended")] Task<ImmutableArray<OrganisationId>> Unattended(ImmutableArray<OrganisationId> centres, CancellationToken cancellation);

@@ -10,12 +10,14 @@ namespace NetworkBackend.Activities;
 /// <summary>The text of the joint update that announces an activity, in the activity's language.</summary>
 internal static partial class ActivityAnnouncement
 {
+    private const int DigestLength = 20;
+
     /// <summary>The id of the activity's announcement, after it was unlisted a number of times.</summary>
     public static UpdateId IdFor(ActivityId id, int timesUnlisted = 0) =>
-        new($"upd-{Digest.Of($"announcement of {id}", 20)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}");
+        new($"upd-{Digest.Of($"announcement of {id}", DigestLength)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}");
 
-    /// <summary>True if the update is one of the activity's announcements.</summary>
-    public static bool IsOf(ActivityId id, UpdateId update) => update.Value.StartsWith(IdFor(id).Value, StringComparison.Ordinal);
+    /// <summary>If an update is one of an activity's announcements, this is the id of the first of them.</summary>
+    public static string FirstOf(UpdateId update) => update.Value[..Math.Min(update.Value.Length, "upd-".Length + DigestLength)];
 
     /// <param name="of">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>

@@ -17,7 +17,7 @@ internal sealed class ActivityQueries(IReadModel readModel) : Grain, IActivityQu
     public Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation) =>
         readModel.Query(new AttendanceQuery(filter).Statement, AttendanceQuery.View, cancellation);
 
-    private static ActivityView View(IRow row, Caller by)
+    public static ActivityView View(IRow row, Caller by)
     {
         OrganisationId owner = new(row.Text("owner"));
         var (facts, others) = (JournalJson.Read<ActivityFacts>(row.Text("facts")), JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
@@ -58,6 +58,14 @@ internal sealed class ActivityQueries(IReadModel readModel) : Grain, IActivityQu
 /// </summary>
 internal sealed class ActivityListQuery
 {
+    /// <summary>What <see cref="ActivityQueries.View"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
+    public const string Columns = """
+        a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others,
+        a.pools AS pools, a.exact_pools AS exact_pools, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
+        """;
+
+    public const string WithReason = "LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted";
+
     public ActivityListQuery(Caller by, ActivityFilter filter, ActivityCursor? beyond, int limit)
     {
         var (order, isBeyond) = filter.IsSoonestFirst ? ("ASC", ">") : ("DESC", "<");
@@ -91,11 +99,10 @@ internal sealed class ActivityListQuery
 
         Statement = where.Of(
             $"""
-            SELECT a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.pools AS pools,
-              a.exact_pools AS exact_pools, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
+            SELECT {Columns}
             FROM (SELECT l.dated, l.activity FROM activity_label l WHERE {where} ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value((long)limit)}) p
             JOIN activity_row a ON a.id = p.activity
-            LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted
+            {WithReason}
             ORDER BY p.dated {order}, p.activity {order}
             """);
     }

@@ -50,6 +50,10 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
             : await Change(command, facts with { Times = facts.Times.With(date) }, cancellation);
     }
 
+    public async Task<Outcome<OfferingView>> GoOn(Command command, ImmutableArray<DateOnly> days, bool goesOn, CancellationToken cancellation) =>
+        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound
+            : await Change(command, facts with { Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)) }, cancellation);
+
     public async Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation) =>
         await Record(command, it => it.Count(command.By, date, people, Today), cancellation);
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using NetworkBackend.Centres;
+using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.OpenDoors.Places;
 using NetworkBackend.Shared.Calendars;
@@ -9,32 +9,33 @@ using Orleans.Concurrency;
 namespace NetworkBackend.OpenDoors;
 
 [GrainType("door-queries"), StatelessWorker]
-internal sealed class DoorQueries(IReadModel readModel, IEventStore store) : Grain, IDoorQueries
+internal sealed class DoorQueries(IReadModel readModel, AgendaSourcesCopy copy) : Grain, IDoorQueries
 {
-    public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) => Street.Now(await Houses(cancellation), now);
+    public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) => (await StreetAt(now, cancellation)).Doors;
+
+    public async Task<ImmutableArray<Door>> Some(ImmutableArray<OrganisationId> centres, DateTimeOffset now, CancellationToken cancellation) =>
+        [.. (await StreetAt(now, cancellation)).Of(centres)];
+
+    public async Task<ImmutableArray<Door>> ToVisit(ImmutableArray<OrganisationId> preferred, int most, DateTimeOffset now, CancellationToken cancellation) =>
+        [.. (await StreetAt(now, cancellation)).ToVisit(preferred).Take(most)];
 
     public async Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
-        var houses = await Houses(cancellation);
-        if (houses.FirstOrDefault(it => it.Id == centre) is not { } house)
+        var sources = await copy.Current(cancellation);
+        if (sources.StreetAt(now).Of([centre]).FirstOrDefault() is not { } door)
         {
             return null;
         }
 
-        var door = Street.DoorOf(house, houses, now);
-        if (house.Hours is not { } hashed)
-        {
-            return new(door, [], [], null, null);
-        }
-
-        var hours = await HoursTexts.Read(store, $"hours/{GrainAccess.Key('o', centre.Value)}", hashed, cancellation);
         var today = Oslo.DayOf(now);
-        return new(door, DoorDays.Week(hours, today), DoorDays.Exceptions(hours, today), hours.FirstVisit, hours.Checked);
+        return sources.Houses[centre].Hours is { } hours
+            ? new(door, DoorDays.Week(hours, today), DoorDays.Exceptions(hours, today), hours.FirstVisit, hours.Checked)
+            : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
         Whereabouts.Sought(place) is { } sought
-            ? new(sought.Name, Street.From(sought.Place, await Houses(cancellation), now), sought.Others, sought.IsGuess) : null;
+            ? new(sought.Name, (await StreetAt(now, cancellation)).From(sought.Place), sought.Others, sought.IsGuess) : null;
 
     public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -47,13 +48,5 @@ internal sealed class DoorQueries(IReadModel readModel, IEventStore store) : Gra
         return [.. lines.OfType<HoursLine>()];
     }
 
-    private Task<ImmutableArray<House>> Houses(CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT c.id AS id, c.profile AS profile, h.hours AS hours FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id
-        WHERE c.closing IS NULL ORDER BY c.id
-        """,
-        row => new House(
-            new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")),
-            row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null),
-        cancellation);
+    private async Task<Street> StreetAt(DateTimeOffset now, CancellationToken cancellation) => (await copy.Current(cancellation)).StreetAt(now);
 }

@@ -29,6 +29,9 @@ internal static class HoursTexts
         return Replaced(hashed, it => texts.GetValueOrDefault(it)?.Body);
     }
 
+    /// <summary>The same with texts that have been read already.</summary>
+    public static CentreHours Whole(CentreHours hashed, Func<string, StoredText?> text) => Replaced(hashed, it => text(it)?.Body);
+
     /// <summary>The hashes in hours from an event.</summary>
     public static IEnumerable<string> In(CentreHours hashed) => Written(hashed).Distinct();
 

@@ -1,8 +1,10 @@
+using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
 
@@ -19,13 +21,16 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
     public Place? Place { get; } = Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
+    /// <summary>When its profile or its hours last changed.</summary>
+    public DateTimeOffset Changed { get; init; }
+
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
     public double DistanceTo(House other) =>
         Place is { } here && other.Place is { } there ? here.DistanceTo(there) : Profile.Region == other.Profile.Region ? 0 : double.MaxValue;
 }
 
-/// <summary>All centres' doors: which are open, and which are near. Pure.</summary>
-internal static class Street
+/// <summary>All centres' doors at a moment, each computed once: which are open, and which are near. Immutable.</summary>
+internal sealed class Street
 {
     /// <summary>The order in which people want to see them: where they can go now, then later, then whom they can ring.</summary>
     private static readonly ImmutableArray<DoorState> order = [
@@ -33,34 +38,60 @@ internal static class Street
 
     private static readonly StringComparer byName = StringComparer.Create(CultureInfo.GetCultureInfo("nb-NO"), ignoreCase: true);
 
-    /// <summary>All doors, open ones first, and last those that say "ring first" and have no number.</summary>
-    public static ImmutableArray<Door> Now(ImmutableArray<House> houses, DateTimeOffset now) =>
-    [
-        .. houses.OrderBy(it => it.Profile.Name, byName).Select(it => DoorOf(it, houses, now))
-            .OrderBy(it => it.State == DoorState.RingFirst && it.Telephone is null).ThenBy(it => order.IndexOf(it.State)),
-    ];
+    private readonly ImmutableArray<(House House, Door Door)> all;
+    private readonly FrozenDictionary<OrganisationId, int> positions;
+    private readonly DateTimeOffset computed;
+    private readonly DateTimeOffset changesAt;
 
-    /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
-    public static ImmutableArray<Door> From(Place here, ImmutableArray<House> houses, DateTimeOffset now) =>
-    [
-        .. from house in houses
-           let distance = house.Place?.DistanceTo(here)
-           let door = DoorOf(house, houses, now)
-           orderby distance is null, distance, order.IndexOf(door.State)
-           select door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
-    ];
-
-    /// <summary>A centre's door.</summary>
-    public static Door DoorOf(House house, ImmutableArray<House> all, DateTimeOffset now)
+    public Street(IEnumerable<House> houses, DateTimeOffset now)
     {
-        var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
-        return new(
-            house.Id, state, opening, next, changesAt, house.Profile.Place ?? house.Place?.Name, house.Address, house.Telephone, Distance: null,
-            house.Telephone is null ? NearestTelephone(house, all, now) : null);
+        (House House, Door Door)[] doors = [.. houses.OrderBy(it => it.Id.Value, StringComparer.Ordinal).Select(it => (it, DoorOf(it, now)))];
+
+        // Examples have the number 00 00 00 00, which nobody answers.
+        House[] answering =
+            [.. doors.Where(it => it.Door.State == DoorState.Open && it.Door.Telephone.AsSpan().ContainsAnyInRange('1', '9')).Select(it => it.House)];
+        all = [.. doors.Select(it => it.Door.Telephone is null ? (it.House, it.Door with { Instead = Nearest(it.House, answering) }) : it)];
+        Doors =
+        [
+            .. all.OrderBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null }).ThenBy(it => order.IndexOf(it.Door.State))
+                .ThenBy(it => it.House.Profile.Name, byName).Select(it => it.Door),
+        ];
+        positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
+        (computed, changesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
     }
 
-    /// <summary>The nearest number that somebody answers now. Examples have the number 00 00 00 00, which nobody answers.</summary>
-    private static OtherTelephone? NearestTelephone(House house, ImmutableArray<House> all, DateTimeOffset now) =>
-        all.Where(it => it.Telephone.AsSpan().ContainsAnyInRange('1', '9') && DoorDays.At(it.Hours, now).State == DoorState.Open).MinBy(house.DistanceTo)
-            is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
+    /// <summary>All doors, open ones first, and last those that say "ring first" and have no number.</summary>
+    public ImmutableArray<Door> Doors { get; }
+
+    /// <summary>True until the first door opens or closes, and until midnight at the latest.</summary>
+    public bool IsRightAt(DateTimeOffset now) => computed <= now && now < changesAt;
+
+    /// <summary>The doors of some centres, in the order of <see cref="Doors"/>.</summary>
+    public IEnumerable<Door> Of(IEnumerable<OrganisationId> centres) =>
+        centres.Where(positions.ContainsKey).Select(it => positions[it]).Distinct().Order().Select(it => Doors[it]);
+
+    /// <summary>The doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
+    public IEnumerable<Door> ToVisit(IEnumerable<OrganisationId> preferred)
+    {
+        var isAnyOpen = Doors is [{ State: DoorState.Open }, ..];
+        return Of(preferred).Concat(Doors).Where(it => isAnyOpen ? it.State == DoorState.Open : it.State != DoorState.NoVisits).DistinctBy(it => it.Centre);
+    }
+
+    /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
+    public ImmutableArray<Door> From(Place here) =>
+    [
+        .. from one in all
+           let distance = one.House.Place?.DistanceTo(here)
+           orderby distance is null, distance, order.IndexOf(one.Door.State)
+           select one.Door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
+    ];
+
+    private static Door DoorOf(House house, DateTimeOffset now)
+    {
+        var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
+        return new(house.Id, state, opening, next, changesAt, house.Profile.Place ?? house.Place?.Name, house.Address, house.Telephone, Distance: null);
+    }
+
+    private static OtherTelephone? Nearest(House house, House[] answering) =>
+        answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 }

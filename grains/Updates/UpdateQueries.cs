@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
@@ -14,7 +15,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Updates;
 
 [GrainType("update-queries"), StatelessWorker]
-internal sealed class UpdateQueries(IReadModel readModel) : Grain, IUpdateQueries
+internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy) : Grain, IUpdateQueries
 {
     public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
     {
@@ -31,12 +32,9 @@ internal sealed class UpdateQueries(IReadModel readModel) : Grain, IUpdateQuerie
         ];
     }
 
-    public async Task<Announced?> Announced(UpdateId update, OrganisationId owner, CancellationToken cancellation)
+    public async Task<Announced?> Announced(UpdateId update, CancellationToken cancellation)
     {
-        // The id of an announcement is derived from its activity's id, so the activities have to be read first. A centre has hundreds of them, not thousands.
-        var activities = await readModel.Query(
-            $"SELECT activity FROM activity_label WHERE kind = 'centre' AND value = {owner.Value}", row => new ActivityId(row.Text("activity")), cancellation);
-        if (activities.FirstOrDefault(it => ActivityAnnouncement.IsOf(it, update)) is { Value: not null } activity)
+        if ((await copy.Current(cancellation)).AnnouncedBy(update) is { } activity)
         {
             return new(activity, null);
         }
@@ -45,6 +43,9 @@ internal sealed class UpdateQueries(IReadModel readModel) : Grain, IUpdateQuerie
             $"SELECT DISTINCT consultation FROM response_submission", row => new ConsultationId(row.Text("consultation")), cancellation);
         return submitted.FirstOrDefault(it => SubmissionAnnouncement.IdFor(it) == update) is { Value: not null } consultation ? new(null, consultation) : null;
     }
+
+    public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation) =>
+        [.. updates.Select((await copy.Current(cancellation)).AnnouncedBy)];
 
     public async Task<ImmutableArray<OrganisationId>> Unattended(ImmutableArray<OrganisationId> centres, CancellationToken cancellation)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
@@ -67,7 +68,7 @@ internal static class Offerings
         for (var call = 0; call < Calls; call++)
         {
             var begun = Stopwatch.GetTimestamp();
-            if ((await grains.OfferingQueries.Days("Hamar", monday, monday.AddDays(6), none)).Dates.Length < Here)
+            if ((await grains.AgendaQueries.Read(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none)).Items.Length < Here)
             {
                 throw new InvalidOperationException("the week has too few dates");
             }

@@ -5,47 +5,24 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Activities;
 
-/// <summary>What somebody does to take part in an activity.</summary>
-internal enum Way
-{
-    /// <summary>Nothing can be said, or it is over.</summary>
-    None,
-
-    /// <summary>There is room for everybody.</summary>
-    JustCome,
-
-    /// <summary>Sign up; there are seats left.</summary>
-    SignUp,
-
-    /// <summary>Sign up for the waiting list.</summary>
-    Wait,
-
-    /// <summary>It does not take place.</summary>
-    CalledOff,
-}
-
-/// <summary>Says how to take part in an activity, e.g. "Bare kom" or "Meld deg på, 4 plasser igjen".</summary>
+/// <summary>Says when and where an activity is, and how many seats it has left.</summary>
 internal static class TakingPart
 {
     extension(SiteWords words)
     {
         public string JustCome => words["Bare kom", "Berre kom"];
         public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett"];
+        public string UnderWay => words["pågår", "i gang"];
         public string Until => words["til", "til"];
 
-        /// <summary>The words for it; null if there is nothing to say.</summary>
-        public string? Say(ActivityView it, DateTimeOffset now) => WayTo(it, now) switch
-        {
-            Way.JustCome => words.JustCome,
-            Way.SignUp => words.SeatsLeft(it) is { } left ? $"{words.SignUpHere}, {left}" : words.SignUpHere,
-            Way.None when it.State is ActivityState.Open or ActivityState.Full => null,
-            _ => words.Of(it.State),
-        };
+        /// <summary>When it is, with all its days; null if only a period is known.</summary>
+        public string? TimesOf(ActivityView it, DateTimeOffset now) =>
+            it is { Starts: { } starts, Ends: { } ends } ? words.Meetings(it, now) ?? NorwegianDates.Span(starts, ends, words, now) : null;
 
         /// <summary>
         /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20 til 26. oktober"; null for others.
         /// </summary>
-        public string? Meetings(ActivityView it, DateTimeOffset now)
+        private string? Meetings(ActivityView it, DateTimeOffset now)
         {
             var days = it.Programme.GroupBy(session => NorwegianDates.Local(session.Starts).Date).ToArray();
             return days.Length < 2 || (days[^1].Key - days[0].Key).Days < days.Length ? null
@@ -64,16 +41,6 @@ internal static class TakingPart
                 ? words["1 plass igjen", "1 plass igjen"]
             : $"{left} {words["plasser igjen", "plassar igjen"]}";
     }
-
-    /// <summary>Online, people need the link, so they cannot just come.</summary>
-    public static Way WayTo(ActivityView it, DateTimeOffset now) => it.State switch
-    {
-        ActivityState.Cancelled or ActivityState.Postponed => Way.CalledOff,
-        ActivityState.Full => it.Starts <= now ? Way.None : Way.Wait,
-        ActivityState.Open or ActivityState.Confirmed when it.Format != ActivityFormat.Digital && it.Pools.All(pool => pool.Capacity is null) => Way.JustCome,
-        ActivityState.Open => it.Starts <= now ? Way.None : Way.SignUp,
-        _ => Way.None,
-    };
 
     /// <summary>The number of seats that anybody can have. Those held for people of the organisers are not among them.</summary>
     public static int FreeIn(PoolView pool) => Math.Max(0, (pool.Capacity ?? 0) - pool.Taken - pool.Offered - pool.Held);

@@ -11,6 +11,9 @@ internal static class CentreData
     public static string Of(ShownCentre it, SiteContext at)
     {
         var (profile, door) = (it.Centre.Profile, it.Doors.Door);
+
+        // A day without hours would mean that it is closed, so those of which nobody knows are left out.
+        var known = it.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();
         return JsonSerializer.Serialize(Known(
             new()
             {
@@ -27,7 +30,7 @@ internal static class CentreData
                     ["@type"] = "PostalAddress", ["streetAddress"] = door.Address ?? profile.Contact?.Address, ["addressLocality"] = door.Town ?? profile.Place,
                     ["addressCountry"] = "NO",
                 }),
-                ["openingHoursSpecification"] = it.Doors.Days.IsEmpty ? null : it.Doors.Days.SelectMany(HoursOf).ToArray(),
+                ["openingHoursSpecification"] = known.Length == 0 ? null : known,
             }));
     }
 
@@ -37,8 +40,11 @@ internal static class CentreData
     private static IEnumerable<Dictionary<string, string>> HoursOf(NetworkBackend.OpenDoors.DoorDay day)
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        return day.Openings.IsEmpty ? [Hours(date, "00:00", "00:00")] : day.Openings.Select(it => Hours(date, Clock(it.Opens), Clock(it.Closes)));
+        return day.Openings.IsEmpty ? [Hours(date, "00:00", "00:00")] : day.Openings.Select(it => Hours(date, Clock(it.Opens), Closes(it)));
     }
+
+    /// <summary>Search engines read 00:00 to 00:00 as closed, and 00:00 to 23:59 as open all day.</summary>
+    private static string Closes(NetworkBackend.OpenDoors.Opening opening) => Clock(opening.Closes) is var clock && clock == "00:00" ? "23:59" : clock;
 
     private static Dictionary<string, string> Hours(string date, string opens, string closes) => new()
     {

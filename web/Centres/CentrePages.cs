@@ -1,16 +1,13 @@
 using System.Collections.Immutable;
-using NetworkBackend.Callers;
+using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
-using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
-using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
 using NetworkBackend.Web.Updates;
 
@@ -20,13 +17,11 @@ namespace NetworkBackend.Web.Centres;
 /// <param name="Centre">The centre.</param>
 /// <param name="Doors">What it says about visits.</param>
 /// <param name="News">The newest updates that it publishes or co-publishes.</param>
-/// <param name="Soon">What is on there this week, and its next activities.</param>
-/// <param name="AnyTime">What it offers without dates.</param>
+/// <param name="Soon">What is on there this week, its next activities, and what it offers without dates.</param>
 /// <param name="Picture">Its picture.</param>
 /// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
-    CentreView Centre, CentreDoors Doors, ImmutableArray<FeedEntry> News, ImmutableArray<DayEntry> Soon, ImmutableArray<OfferingView> AnyTime,
-    ShownPicture? Picture, ImmutableArray<PageSummary> Pages);
+    CentreView Centre, CentreDoors Doors, ImmutableArray<FeedEntry> News, AgendaPage Soon, ShownPicture? Picture, ImmutableArray<PageSummary> Pages);
 
 /// <summary>The model of a closed centre's page.</summary>
 /// <param name="Centre">The centre.</param>
@@ -91,18 +86,16 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var asked = grains.DoorQueries.Of(id, at.Now, cancellation);
-        var next = grains.ActivityQueries.List(Caller.Public, ActivityPages.Coming(at.Now) with { Centre = id }, null, ActivitiesShown, cancellation);
-        var week = grains.OfferingQueries.DaysOf(Caller.Public, id, at.Now, DaysShown - 1, MostDates, cancellation);
+        AgendaSelection week = new(at.Today, at.Today.AddDays(DaysShown - 1))
+        {
+            Centres = [id], IsFromNow = true, WithRoughTimes = true, LaterActivities = ActivitiesShown, WithAnyTime = true,
+        };
+        var soon = grains.AgendaQueries.Read(week, null, MostDates, cancellation);
         var news = await News(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture ? await grains.PictureQueries.Find([picture], cancellation) : [];
         var doors = (await asked)!;
-        ImmutableArray<DayEntry> soon =
-        [
-            .. DayEntry.Together(await week, await next, at, id).Where(it => !(it.Ends <= at.Now))
-                .OrderBy(it => it.Starts ?? DateTimeOffset.MaxValue),
-        ];
         var page = await renderer.Render<CentrePage>(at, new ShownCentre(
-            centre.Value, doors, news, soon, (await week).AnyTime, pictures.FirstOrDefault(),
+            centre.Value, doors, news, await soon, pictures.FirstOrDefault(),
             await grains.PageQueries.OfCentre(id, MostPages, cancellation)));
         return page.RightUntilChange(doors.Door);
     }

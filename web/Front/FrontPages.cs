@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using NetworkBackend.Callers;
+using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.OpenDoors;
 using NetworkBackend.Web.Updates;
 
@@ -19,7 +17,7 @@ namespace NetworkBackend.Web.Front;
 /// <param name="Others">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record ShownFront(
-    ImmutableArray<Door> Doors, ImmutableArray<DayEntry> Soon, FeedEntry? First, ImmutableArray<FeedEntry> Others,
+    ImmutableArray<Door> Doors, ImmutableArray<Occurrence> Soon, FeedEntry? First, ImmutableArray<FeedEntry> Others,
     ImmutableArray<SignedConsultation> Consultations);
 
 /// <summary>Renders the front page.</summary>
@@ -47,22 +45,16 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
     private async Task<Outcome<SitePage>> Front(SiteContext at, CancellationToken cancellation)
     {
         var doors = grains.DoorQueries.Now(at.Now, cancellation);
-        var today = DateOnly.FromDateTime(NorwegianDates.Local(at.Now));
-        var offerings = grains.OfferingQueries.Days(null, today, today.AddDays(1), cancellation);
-        var activities = grains.ActivityQueries.List(Caller.Public, ActivityPages.Coming(at.Now), null, ActivitiesShown, cancellation);
+        AgendaSelection glimpse = new(at.Today, at.Today.AddDays(1))
+        {
+            IsFromNow = true, WithoutCancelled = true, WithRoughTimes = true, LaterActivities = ActivitiesShown, MostOfADay = ShownOfADay,
+        };
+        var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
         var consultations = ConsultationPages.Newest(grains, ConsultationsShown, cancellation);
         var news = await grains.WithoutActivities(await grains.FeedQueries.Page(FeedId.All, long.MaxValue, LookedThrough, cancellation), cancellation);
         var signed = await consultations;
         var (first, others) = NewsSelection.FrontPage([.. news.Where(it => signed.All(one => one.Submission?.Update != it.Update))], SmallStories);
-        var soon = Soonest(DayEntry.Together(await offerings, await activities, at), at.Now);
-        var page = await renderer.Render<FrontPage>(at, new ShownFront(DoorsOnPages.Split(await doors).ToVisit, soon, first, others, signed));
+        var page = await renderer.Render<FrontPage>(at, new ShownFront(DoorsOnPages.Split(await doors).ToVisit, (await soon).Items, first, others, signed));
         return page.RightUntilChange((await doors).AsSpan());
     }
-
-    /// <summary>A few things of each day that are not over, soonest first.</summary>
-    private static ImmutableArray<DayEntry> Soonest(IEnumerable<DayEntry> all, DateTimeOffset now) =>
-    [
-        .. all.Where(it => !it.IsOff && !(it.Ends <= now)).OrderBy(it => it.Starts ?? DateTimeOffset.MaxValue).GroupBy(it => it.Day)
-            .SelectMany(it => it.Take(ShownOfADay)).Take(ActivitiesShown + ShownOfADay),
-    ];
 }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
@@ -62,8 +62,8 @@ public sealed record PageQuery
     /// <summary>The page cursor of a feed, as in <c>?eldre=120</c>.</summary>
     public long? Before { get; init; }
 
-    /// <summary>The page cursor of activities, as in <c>?etter=638…_act-…</c>: start time in ticks, and id.</summary>
-    public (DateTimeOffset Dated, ActivityId Id)? After { get; init; }
+    /// <summary>The page cursor of the agenda, as in <c>?etter=638…_act-…</c>: start time in ticks, and id.</summary>
+    public AgendaCursor? After { get; init; }
 
     /// <summary>The page cursor of consultations, as in <c>?for=638…_con-…</c>: deadline in ticks, and id.</summary>
     public (DateTimeOffset Deadline, ConsultationId Id)? BeforeConsultation { get; init; }
@@ -92,7 +92,7 @@ public sealed record PageQuery
         ForWhom = Word<ForWhom>(value("hvem")),
         BeforeUpdate = Position<UpdateId>(value("for")),
         Before = long.TryParse(value("eldre"), NumberStyles.None, CultureInfo.InvariantCulture, out var before) ? before : null,
-        After = Position<ActivityId>(value("etter")),
+        After = AgendaCursor.Read(value("etter")),
         BeforeConsultation = Position<ConsultationId>(value("for")),
         AfterFound = value("fra")?.Split('_') is [var tier, var number] && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var well)
             && long.TryParse(number, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var found) ? new(well, found) : null,

@@ -17,6 +17,9 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>The links to the site's pages.</summary>
     public SiteLinks Links { get; } = new(Words.Prefix);
 
+    /// <summary>The current date in Norway.</summary>
+    public DateOnly Today => DateOnly.FromDateTime(NorwegianDates.Local(Now));
+
     /// <summary>The query string of filters and search query; empty for none.</summary>
     public string Chosen { get; init; } = "";
 

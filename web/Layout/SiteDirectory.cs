@@ -5,33 +5,39 @@ using NetworkBackend.Networks;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>Loads the names of all centres, members and networks.</summary>
+/// <summary>Knows the names of all centres, members and networks. It reads them again only when one of them has changed. Thread-safe.</summary>
 internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISingleton
 {
+    private static readonly ImmutableArray<string> changes =
+        ["centre.created", "centre.changed", "hours.changed", "member.created", "member.changed", "network.created", "network.changed"];
+
+    private Names? known;
+
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithNames(SiteContext at, CancellationToken cancellation)
     {
-        var centres = Centres(cancellation);
-        var members = Members(cancellation);
-        var networks = Networks(cancellation);
-        return at with
+        // Networks and the terms of boards end with a day, without a change.
+        var version = (await grains.ChangeQueries.LastOf(changes, cancellation), at.Today);
+        if (Volatile.Read(ref known) is not { } names || names.Version != version)
         {
-            IsSandbox = mode.IsSandbox,
-            Centres = [.. (await centres).Where(it => it.Closing is null)],
-            ClosedCentres = [.. (await centres).Where(it => it.Closing is not null)],
-            Networks = await networks,
-            Names = (await centres).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)).Concat(
-                (await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))).ToImmutableDictionary(),
-        };
+            Volatile.Write(ref known, names = await Read(version, cancellation));
+        }
+
+        return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
     }
 
-    private Task<ImmutableArray<CentreView>> Centres(CancellationToken cancellation) =>
-        AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.List(null, null, null, last?.Id.Value, limit, cancellation));
+    private async Task<Names> Read((long, DateOnly) version, CancellationToken cancellation)
+    {
+        var asked = AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.List(null, null, null, last?.Id.Value, limit, cancellation));
+        var members = AllPages.Read<MemberView>((last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation));
+        var networks = AllPages.Read<NetworkView>((last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation));
+        var centres = await asked;
+        var all = centres.Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
+            .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
+        return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null), await networks, all.ToImmutableDictionary());
+    }
 
-    private Task<ImmutableArray<NetworkView>> Networks(CancellationToken cancellation) =>
-        AllPages.Read<NetworkView>((last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation));
-
-    /// <summary>Returns all member organisations, by id.</summary>
-    private Task<ImmutableArray<MemberView>> Members(CancellationToken cancellation) =>
-        AllPages.Read<MemberView>((last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation));
+    private sealed record Names(
+        (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
+        ImmutableDictionary<OrganisationId, string> All);
 }

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
-using NetworkBackend.Activities;
-using NetworkBackend.Callers;
+using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Updates;
 
@@ -19,7 +17,7 @@ namespace NetworkBackend.Web.Networks;
 /// <param name="Activities">Its next activities.</param>
 public sealed record ShownNetwork(
     NetworkView Network, ImmutableArray<MembershipView> Members, ImmutableHashSet<OrganisationId> Centres, ImmutableArray<FeedEntry> News,
-    ImmutableArray<ActivityView> Activities);
+    ImmutableArray<Occurrence> Activities);
 
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -52,7 +50,8 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
         var members = await grains.NetworkQueries.Members(id, new(MembershipState.Active, null), null, MembersShown, cancellation);
         var news = await grains.WithoutActivities(await grains.FeedQueries.Page(FeedId.OfNetwork(id), long.MaxValue, NewsShown, cancellation), cancellation);
-        var next = await grains.ActivityQueries.List(Caller.Public, ActivityPages.Coming(at.Now) with { Network = id }, null, ActivitiesShown, cancellation);
+        var coming = AgendaSelection.Coming(at.Today) with { Network = id, WithoutCancelled = true, IsFirstOfEach = true };
+        var next = (await grains.AgendaQueries.Read(coming, null, ActivitiesShown, cancellation)).Items;
         var centres = at.Centres.Select(it => it.Id).ToImmutableHashSet();
         var shown = members.Where(it => !at.ClosedCentres.Any(centre => centre.Id == it.Member)).OrderBy(it => it.Role != "coordinator");
         return await renderer.Render<NetworkPage>(at, new ShownNetwork(network.Value, [.. shown], centres, news, next));

@@ -20,6 +20,10 @@ internal static class OfferingWords
         public string ThisWeek => words["Denne uka", "Denne veka"];
         public string NextWeek => words["Neste uke", "Neste veke"];
         public string WeekBefore => words["Uka før", "Veka før"];
+        public string MoreThisWeek => words["Vis mer av uka", "Vis meir av veka"];
+        public string AllThatIsOnHere => words["Alt som skjer her", "Alt som skjer her"];
+        public string AtCentre => words["hos", "hos"];
+        public string GroupsInCalendar => words["Faste tilbud i kalenderen din", "Faste tilbod i kalenderen din"];
         public string OtherWeeks => words["Andre uker", "Andre veker"];
         public string HereIsEverything => words["Her er alt som skjer i hele landet.", "Her er alt som skjer i heile landet."];
         public string LaterActivities => words["Kurs, treff og konferanser senere", "Kurs, treff og konferansar seinare"];
@@ -31,6 +35,8 @@ internal static class OfferingWords
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg"];
         public string Week(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke"]} {number}");
 
+        public string NeutralTitle => words[
+            "Der står det ikke hva det heter, så andre kan se kalenderen din.", "Der står det ikkje kva det heiter, så andre kan sjå kalenderen din."];
         public string When => words["Når?", "Når?"];
         public string NextDates => words["De neste gangene", "Dei neste gongene"];
         public string AddressOnContact => words["Du får adressen når du tar kontakt.", "Du får adressa når du tek kontakt."];
@@ -58,11 +64,7 @@ internal static class OfferingWords
         {
             { State: OfferingState.Paused } => words.TakesABreak,
             _ when it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
-            { Facts: { Access: OfferingAccess.WalkIn, Place: { Town: null, Venue: null } } } => words["Bare ring", "Berre ring"],
-            { Facts.Access: OfferingAccess.WalkIn } => words.JustCome,
-            { Facts.Access: OfferingAccess.SignUp } => words.SignUpHere,
-            { Facts.Access: OfferingAccess.Referral } => words["Du trenger henvisning", "Du treng tilvising"],
-            _ => words.RingBefore,
+            _ => words.Of(it.Way) ?? words.RingBefore,
         };
 
         /// <summary>Says when something returns, e.g. "Hver mandag kl. 18–20" or "Første tirsdag i måneden kl. 12–14".</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
@@ -10,12 +9,6 @@ namespace NetworkBackend.Web.Offerings;
 /// <summary>What pages say about an offering.</summary>
 internal static class OfferingsOnPages
 {
-    extension(OfferingDays days)
-    {
-        /// <summary>The offerings without dates: people ask for them when it suits them.</summary>
-        public ImmutableArray<OfferingView> AnyTime => days.Offerings.RemoveAll(it => !it.Facts.Times.Times.IsEmpty);
-    }
-
     /// <summary>The path of its page. It names the centre, not the topic, because others may see it in the browser's history.</summary>
     public static string AddressOf(this SiteContext at, OfferingView it) => at.Links.Of(it.Id, at.NameOf(it.Owner));
 

@@ -54,7 +54,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         if (query.Words is not { } words || !words.Any(char.IsLetterOrDigit))
         {
             var street = await ToVisit(at, cancellation);
-            ShownResults nothing = new(query.Words, [], null, []) { Help = Numbers(at.Words.Language), Doors = OpenFirst(street) };
+            ShownResults nothing = new(query.Words, [], null, []) { Help = Numbers(at.Words.Language), Doors = street };
             return (await renderer.Render<SearchPage>(at, nothing)).RightUntilChange(street.AsSpan());
         }
 
@@ -73,20 +73,13 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={page[^1].Place.Tier}_{page[^1].Place.Number}");
         ShownResults results = new(words, shown, more, shown.IsEmpty ? await Suggestions(words, cancellation) : [])
         {
-            Help = isLost ? Numbers(at.Words.Language) : help, Doors = OpenFirst(all), Near = near, IsLost = isLost,
+            Help = isLost ? Numbers(at.Words.Language) : help, Doors = all, Near = near, IsLost = isLost,
         };
         return (await renderer.Render<SearchPage>(at, results)).RightUntilChange([.. all, .. near?.Doors ?? []]);
     }
 
-    private async Task<ImmutableArray<Door>> ToVisit(SiteContext at, CancellationToken cancellation) =>
-        DoorsOnPages.Split(await grains.DoorQueries.Now(at.Now, cancellation)).ToVisit;
-
-    /// <summary>A few open doors; closed ones if none is open.</summary>
-    private static ImmutableArray<Door> OpenFirst(ImmutableArray<Door> all)
-    {
-        var doors = all.Any(it => it.State == DoorState.Open) ? all.RemoveAll(it => it.State != DoorState.Open) : all;
-        return doors[..Math.Min(DoorsShown, doors.Length)];
-    }
+    private Task<ImmutableArray<Door>> ToVisit(SiteContext at, CancellationToken cancellation) =>
+        grains.DoorQueries.ToVisit([], DoorsShown, at.Now, cancellation);
 
     private static ImmutableArray<FoundHelp> Numbers(string language) =>
         [.. HelpNumbers.In(language).Select(it => new FoundHelp(HelpKind.Telephone, it.Number, it.Sentence, ""))];
@@ -100,10 +93,9 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             return found;
         }
 
-        var announced = await Task.WhenAll(found.Select(
-            it => it.Kind == ThingKind.Update && it.Centres.Length > 0 ? grains.UpdateQueries.Announced(new(it.Id), it.Centres[0], cancellation)
-                : Task.FromResult<Announced?>(null)));
-        return [.. found.Where((_, number) => announced[number]?.Activity is not { } activity || !activities.Contains(activity))];
+        ImmutableArray<FoundThing> updates = found.RemoveAll(it => it.Kind != ThingKind.Update);
+        var announced = await grains.UpdateQueries.AnnouncedActivities([.. updates.Select(it => new UpdateId(it.Id))], cancellation);
+        return found.RemoveRange(updates.Where((_, number) => announced[number] is { } activity && activities.Contains(activity)));
     }
 
     /// <summary>Suggests each word alone. A single word is shortened to a prefix, because misspellings are more frequent at the end of a word.</summary>

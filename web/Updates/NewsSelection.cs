@@ -15,10 +15,8 @@ internal static class NewsSelection
     public static async Task<ImmutableArray<FeedEntry>> WithoutActivities(
         this IGrainFactory grains, ImmutableArray<FeedEntry> entries, CancellationToken cancellation)
     {
-        var announced = await Task.WhenAll(entries.Select(
-            it => it.IsImported ? Task.FromResult<NetworkBackend.Updates.Announced?>(null)
-                : grains.UpdateQueries.Announced(it.Update, it.Owner, cancellation)));
-        return [.. entries.Where((_, number) => announced[number]?.Activity is null)];
+        var announced = await grains.UpdateQueries.AnnouncedActivities([.. entries.Select(it => it.Update)], cancellation);
+        return [.. entries.Where((_, number) => announced[number] is null)];
     }
 
     /// <summary>

@@ -129,12 +129,10 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         at = at with { Path = at.Links.Of(id, text.Title)[at.Words.Prefix.Length..] };
         var via = entry.Via is { } link && Uri.TryCreate(link, UriKind.Absolute, out var uri)
             && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
-        var doors = DoorsOnPages.Split(await grains.DoorQueries.Now(at.Now, cancellation)).ToVisit;
-        var open = doors.RemoveAll(it => it.State != DoorState.Open);
+        var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
+        var announced = entry.IsImported ? null : await grains.UpdateQueries.Announced(id, cancellation);
         var page = await renderer.Render<UpdatePage>(
-            at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via,
-                entry.IsImported ? null : await grains.UpdateQueries.Announced(id, entry.Centres[0].Id, cancellation),
-                [.. (open.IsEmpty ? doors : open).OrderBy(it => entry.Centres.All(centre => centre.Id != it.Centre)).Take(DoorsShown)])
+            at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
             {
                 OlderFiles = entry.Files.IsEmpty ? [] : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = update.Value.Content.Material is null ? null : (await grains.Recommendations(id).Get(Caller.Public, cancellation)).Value,

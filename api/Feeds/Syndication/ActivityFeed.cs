@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.Extensions.Caching.Memory;
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
@@ -53,7 +54,7 @@ internal sealed record ActivityFeedFilter(
 /// Writes what is on next as RSS, for the websites of partners. The soonest is first and items have no date of publication, because websites would sort by it.
 /// Each document is cached until public data changes, but for at most a minute, because activities end.
 /// </summary>
-internal sealed class ActivityFeed(NextDates dates, SiteVersion version, FeedDocumentLimiter room, IGrainFactory grains, TimeProvider clock)
+internal sealed class ActivityFeed(SiteDirectory directory, SiteVersion version, FeedDocumentLimiter room, IGrainFactory grains, TimeProvider clock)
     : IDisposable, ISingleton
 {
     private const string Path = "/feeds/activities.rss";
@@ -82,8 +83,10 @@ internal sealed class ActivityFeed(NextDates dates, SiteVersion version, FeedDoc
             return GatewayProblems.Overloaded;
         }
 
-        SiteContext at = new(filter.Words, site, Path, clock.GetUtcNow());
-        var next = await dates.Find(at, filter.Centres, filter.Network, filter.Limit, http.RequestAborted);
+        var at = await directory.WithNames(new(filter.Words, site, Path, clock.GetUtcNow()), http.RequestAborted);
+        var coming = AgendaSelection.Coming(at.Today) with { Centres = filter.Centres, Network = filter.Network, IsFirstOfEach = true };
+        var agenda = await grains.AgendaQueries.Read(coming, null, filter.Limit, http.RequestAborted);
+        ImmutableArray<AgendaItem> next = [.. agenda.Items.Select(it => AgendaItem.Of(it, at)).DefaultIfEmpty(AgendaItem.Elsewhere(at))];
         var names = await Task.WhenAll(selection.Centres.Select(FeedId.OfCentre).Concat(selection.Feeds.Where(it => it != FeedId.All))
             .Select(it => grains.SyndicationQueries.NameOf(it, http.RequestAborted)));
         var title = string.Join(": ", new[]
@@ -99,7 +102,7 @@ internal sealed class ActivityFeed(NextDates dates, SiteVersion version, FeedDoc
 
     public void Dispose() => made.Dispose();
 
-    private static byte[] Write(string title, ImmutableArray<NextDate> next, ActivityFeedFilter filter, SiteContext at)
+    private static byte[] Write(string title, ImmutableArray<AgendaItem> next, ActivityFeedFilter filter, SiteContext at)
     {
         using FeedXmlWriter xml = new();
         xml.OpenRoot("rss", null, [("atom", "http://www.w3.org/2005/Atom")], ("version", "2.0")).Open("channel");
@@ -108,7 +111,7 @@ internal sealed class ActivityFeed(NextDates dates, SiteVersion version, FeedDoc
         foreach (var it in next)
         {
             xml.Open("item").Add("title", it.Title).Add("link", at.Host + it.Address).AddIfAny("description", FeedXmlWriter.AsHtml(it.Text))
-                .Add("guid", at.Host + it.Address, ("isPermaLink", "false")).Close();
+                .Add("guid", at.Host + it.Key, ("isPermaLink", "false")).Close();
         }
 
         return xml.Close().Close().ToArray();

@@ -48,9 +48,10 @@ internal static class Parameters
         endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words, IsList: true));
 
     /// <summary>Documents the parameters of pagination.</summary>
-    public static void TakesPage(this EndpointBuilder endpoint)
+    public static void TakesPage(this EndpointBuilder endpoint, int usual = Page.Usual, int largest = Page.Largest)
     {
-        endpoint.Takes("limit", "The maximum number of items on the page, from 1 to 100. Default: 20.", typeof(int), Page.Largest);
+        endpoint.Takes(
+            "limit", FormattableString.Invariant($"The maximum number of items on the page, from 1 to {largest}. Default: {usual}."), typeof(int), largest);
         endpoint.Takes("cursor", "The position from which to continue. Copy it from `next` in the previous response.", most: Cursor.Longest);
     }
 }

@@ -31,6 +31,9 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
     public const int Usual = 20;
     public const int Largest = 100;
 
+    /// <summary>The limit of this list if a request names none.</summary>
+    public int UsualLimit { get; init; } = Usual;
+
     /// <summary>The number of elements to fetch: one more than the page has, to know whether another page follows.</summary>
     public int Fetch => Limit + 1;
 
@@ -56,7 +59,7 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
     public string Next(string key, string parameter = "cursor")
     {
         var filter = Filter.Length == 0 ? "" : Filter + "&";
-        var limit = Limit == Usual ? "" : string.Create(CultureInfo.InvariantCulture, $"limit={Limit}&");
+        var limit = Limit == UsualLimit ? "" : string.Create(CultureInfo.InvariantCulture, $"limit={Limit}&");
         return $"{Path}?{filter}{limit}{parameter}={Cursor.Write(List(Path, Filter), key)}";
     }
 

@@ -103,31 +103,34 @@ internal sealed class QueryReader(HttpContext http)
     }
 
     /// <summary>The requested page. Read all filters first, because the cursor is bound to them.</summary>
-    public Page Page(string parameter = "cursor")
+    /// <param name="parameter">The name of the cursor.</param>
+    /// <param name="usual">The limit if none is given.</param>
+    /// <param name="largest">The largest limit.</param>
+    public Page Page(string parameter = "cursor", int usual = Paging.Page.Usual, int largest = Paging.Page.Largest)
     {
         var path = http.Request.Path.Value!;
-        var limit = Limit();
+        var limit = Limit(usual, largest);
         var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
         var cursor = One(parameter);
         var after = cursor is null ? null : Cursor.Read(Paging.Page.List(path, filters), cursor);
-        return new(path, filters, limit, after, Problem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null));
+        return new(path, filters, limit, after, Problem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)) { UsualLimit = usual };
     }
 
-    private int Limit()
+    private int Limit(int usual, int largest)
     {
         var text = One("limit");
         if (text is null)
         {
-            return Paging.Page.Usual;
+            return usual;
         }
 
-        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit) && limit is >= 1 and <= Paging.Page.Largest)
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit) && limit >= 1 && limit <= largest)
         {
             return limit;
         }
 
-        errors["limit"] = [$"must be from 1 to {Paging.Page.Largest}"];
-        return Paging.Page.Usual;
+        errors["limit"] = [$"must be from 1 to {largest}"];
+        return usual;
     }
 
     private string? Filter(string name, Func<string, string?> error)

@@ -16,6 +16,10 @@ internal readonly record struct Period(DateOnly First, DateOnly Last)
     /// <summary>True if it is a few days that people can keep free; false for months and years.</summary>
     public bool IsOfDays => Last.DayNumber - First.DayNumber < 28;
 
+    /// <summary>Each of its days.</summary>
+    public IEnumerable<DateOnly> Days =>
+        Enumerable.Range(First.DayNumber, Math.Max(0, Last.DayNumber - First.DayNumber + 1)).Select(DateOnly.FromDayNumber);
+
     public static bool TryParse(string? text, out Period period)
     {
         period = default;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -41,11 +42,10 @@ public class KnowingTheWeek
         Assert.Equal((23, "Vinterferie"), (after.Length, Assert.Single(after, it => it.IsCancelled).Reason));
         Assert.Equal("offering.no_date", (await offering.ChangeDate(Next(), new(new(2027, 3, 3), null, []), none)).Refusal?.Code);
         Assert.True((await offering.RestoreDate(Next(), new(2027, 3, 4), none)).Succeeded);
-        Assert.Equal(dates, await Dates("Hamar"));
+        Assert.Equal(dates.Select(it => (it.Id, it.State)), (await Dates("Hamar")).Select(it => (it.Id, it.State)));
         Assert.Empty(await Dates("Bergen"));
 
-        async Task<OfferingDate[]> Dates(string? place) =>
-            [.. (await grains.OfferingQueries.Days(place, first, last, none)).Dates.Where(it => it.Offering.Value == "off-aaaaaaaa")];
+        async Task<Occurrence[]> Dates(string? place) => await DatesOf(grains, place);
     }
 
     [Theory, OnDatabases]
@@ -77,13 +77,13 @@ public class KnowingTheWeek
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         Assert.True((await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)).Succeeded);
 
-        Assert.DoesNotContain((await grains.OfferingQueries.Days(null, first, last, none)).Offerings, it => it.Id.Value == "off-aaaaaaaa");
-        Assert.Empty((await grains.OfferingQueries.DaysOf(Caller.Public, new("kbt"), clock.Now, 1, 1, none)).Offerings);
-        Assert.Empty(await grains.OfferingQueries.Calendar(new OrganisationId("kbt"), none));
-        Assert.True((await grains.OfferingQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.IsInDoubt);
+        Assert.Empty(await DatesOf(grains, null));
+        Assert.Empty((await grains.AgendaQueries.Read(new(first, last) { Centres = [new("kbt")], Part = AgendaPart.Offerings }, null, 1, none)).Items);
+        Assert.Empty(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
+        Assert.Equal(OccurrenceState.RingFirst, (await grains.AgendaQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State);
 
         Assert.True((await offering.Check(Next(), none)).Succeeded);
-        Assert.Single(await grains.OfferingQueries.Calendar(new OrganisationId("kbt"), none));
+        Assert.Single(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
     }
 
     [Theory, OnDatabases]
@@ -102,7 +102,7 @@ public class KnowingTheWeek
         Assert.True(await Sees(member[1]));
         Assert.False(await Sees(stranger));
         Assert.Equal("offering.not_found", (await offering.Get(Caller.Public, none)).Refusal?.Code);
-        Assert.DoesNotContain((await grains.OfferingQueries.Days(null, first, last, none)).Offerings, it => it.Id.Value == "off-aaaaaaaa");
+        Assert.Empty(await DatesOf(grains, null));
 
         async Task<bool> Sees(OrganisationId by)
         {
@@ -129,6 +129,9 @@ public class KnowingTheWeek
             throw new InvalidOperationException("the demo network has no such network");
         }
     }
+
+    private static async Task<Occurrence[]> DatesOf(IGrainFactory grains, string? place) =>
+        [.. (await grains.AgendaQueries.Read(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it => it.Offering?.Id.Value == "off-aaaaaaaa")];
 
     private Command Next() => new(Caller.System, $"offering-{++commands}", "");
 }

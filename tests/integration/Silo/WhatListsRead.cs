@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Audit;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Changes;
@@ -50,6 +51,7 @@ public sealed class WhatListsRead
     private static readonly (Type By, string What, Func<IGrainFactory, Task> Ask)[] asked =
     [
         (typeof(IDoorQueries), "summaries", it => it.DoorQueries.Summaries(org, noon, none)),
+        (typeof(IChangeQueries), "the last of some types", it => it.ChangeQueries.LastOf(["centre.changed", "update.published"], none)),
         (typeof(ICentreQueries), "all", it => it.CentreQueries.List(null, null, false, "o0500", Limit, none)),
         (typeof(ICentreQueries), "of a kind", it => it.CentreQueries.List(CentreKind.Local, null, false, null, Limit, none)),
         (typeof(ICentreQueries), "of no region", it => it.CentreQueries.List(null, "nowhere", false, null, Limit, none)),
@@ -204,16 +206,18 @@ public sealed class WhatListsRead
         Consultations("page one, of all", null, null),
     ];
 
-    /// <summary>The site shows the doors of all centres, so these read a row for each.</summary>
+    /// <summary>Doors and the agenda come from a copy in memory, which is read whole once.</summary>
     [Theory, OnDatabases]
-    public async Task is_one_row_of_each_centre_for_the_doors(DatabaseKind kind)
+    public async Task is_only_what_has_changed_for_doors_and_the_agenda(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         AskedOfReadModel notes = new();
         await using var silo = await SiloHost.StartQuietly(database, services => notes.StandBefore(services));
+        await silo.Grains.DoorQueries.Now(noon, none);
 
         Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Now(noon, none)));
         Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Near("Elverum", noon, none)));
+        Assert.Single(await notes.Of(() => silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, Limit, none)));
     }
 
     [Theory, OnDatabases]
@@ -326,7 +330,7 @@ public sealed class WhatListsRead
     public void is_looked_at_for_every_list_there_is() => Assert.Empty(
         from type in typeof(IChangeQueries).Assembly.GetTypes()
         where type.Name.EndsWith("Queries", StringComparison.Ordinal) && type.IsInterface && asked.All(it => it.By != type)
-            && type != typeof(IDoorQueries) && type != typeof(IHelpWordQueries) // all doors, and one list
+            && type != typeof(IAgendaQueries) && type != typeof(IHelpWordQueries) // from memory, and one list
         select type.Name);
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Updates(string what, Caller by, UpdateFilter filter, UpdateCursor? before = null) =>

@@ -1,3 +1,4 @@
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Offerings;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
@@ -22,7 +23,7 @@ public class BeingInAFamilysCalendar
             monday);
         OfferingView offering = new(new("off-aaaaaaaa"), 1, new("kbt"), OfferingState.Published, group, TestClock.OrdinaryDay, [], []);
 
-        var entries = OfferingCalendarEndpoints.Entries(CalendarSeries.Of(offering, monday)).ToArray();
+        var entries = OfferingCalendarEndpoints.Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay)).ToArray();
 
         Assert.Equal(3, entries.Length);
         Assert.All(entries, it => Assert.DoesNotContain("Angst", it.ToString(), StringComparison.Ordinal));

@@ -1,3 +1,4 @@
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Journals;
@@ -29,7 +30,7 @@ public class ShowingAnOffering
     public void in_calendars_lasts_only_while_it_is_published(OfferingState state, int series)
     {
         OfferingView view = new(new(Id), Version: 1, draft.Owner, state, group, now, Years: [], Counts: []);
-        Assert.Equal(series, CalendarSeries.Of(view, today: new(2026, 12, 21)).Series.Length);
+        Assert.Equal(series, CalendarSeries.Of(new(view, null), [], now).Series.Length);
     }
 
     [Fact]

@@ -83,7 +83,7 @@ public class FindingAPlace
     [Fact]
     public void leads_from_elverum_to_hamar()
     {
-        var doors = Street.From(PlaceNames.Find("Elverum")[0], houses, now);
+        var doors = new Street(houses, now).From(PlaceNames.Find("Elverum")[0]);
         Assert.Equal(["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"], doors.Select(it => it.Centre.Value));
         Assert.InRange(doors[0].Distance!.Value, 25, 32);
         Assert.Null(doors[^1].Distance);
@@ -96,8 +96,8 @@ public class FindingAPlace
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));
         ImmutableArray<House> all = [.. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it)];
 
-        Assert.Equal(new(new("sagatun"), "62 50 97 55"), Street.Now(all, now).Single(it => it.Centre.Value == "midtpunktet").Instead);
-        Assert.All(Street.Now(all, now.AddHours(9)), it => Assert.Null(it.Instead));
+        Assert.Equal(new(new("sagatun"), "62 50 97 55"), new Street(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead);
+        Assert.All(new Street(all, now.AddHours(9)).Doors, it => Assert.Null(it.Instead));
     }
 
     private static House Centre(string id, string place, string? region, string? telephone = null) =>

@@ -21,7 +21,8 @@ internal static class OfferingDates
         }
 
         var midnight = NorwegianDates.Midnight(day.ToDateTime(default));
-        var date = (await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, 1, cancellation)).Dates.FirstOrDefault(one => one.Offering == id);
+        var date = (await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, int.MaxValue, cancellation)).Dates
+            .FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var (place, text) = (offering.Facts.Place, offering.Facts.Texts.FirstOrDefault());
         Dictionary<string, string?> fields = new()
         {

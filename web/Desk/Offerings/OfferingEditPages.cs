@@ -120,11 +120,17 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var offering = grains.Offering(saved.Id);
-        var isOwn = saved.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
-        var done = answer == "angre" && isOwn ? await offering.RestoreDate(it.Command(), day, cancellation)
-            : answer is "angre" or "vanlig" ? await offering.ChangeDate(it.Command(), new(day, null, [], AsUsual: true), cancellation)
-            : await offering.ChangeDate(it.Command(), new(day, null, time is null ? [] : [time], Reason: reason), cancellation);
-        return done.Succeeded ? Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", _ => "avlyst" })
+        var own = saved.Facts.Times.Exceptions.FirstOrDefault(one => one.Date == day && one.Last == day);
+        var done = answer switch
+        {
+            "likevel" => await offering.GoOn(it.Command(), [day], goesOn: true, cancellation),
+            "angre" when own is not null => await offering.RestoreDate(it.Command(), day, cancellation),
+            "angre" or "vanlig" => await offering.ChangeDate(it.Command(), new(day, null, [], AsUsual: true), cancellation),
+            _ => await offering.ChangeDate(
+                it.Command(), new(day, null, time is null ? [] : [time], Reason: reason, DespiteClosing: time is not null && own is { DespiteClosing: true }),
+                cancellation),
+        };
+        return done.Succeeded ? Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", "likevel" => "likevel", _ => "avlyst" })
             : await Page(it.At.With(done.Refusal), stored);
     }
 
@@ -228,8 +234,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         return new(saved.Facts, saved)
         {
             Language = it.At.WrittenLanguage,
-            Dates = [.. (await next).Dates.Where(date => date.Offering == id)],
-            Past = [.. past.Dates.Where(date => date.Offering == id && date.Starts <= now && !date.IsCancelled)],
+            Dates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
+            Past = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
         };
     }
 

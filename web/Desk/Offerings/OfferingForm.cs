@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Centres;
+using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -34,10 +35,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
     private const int DaysToCount = 5;
 
     /// <summary>Its next dates.</summary>
-    public ImmutableArray<OfferingDate> Dates { get; init; } = [];
+    public ImmutableArray<Occurrence> Dates { get; init; } = [];
 
     /// <summary>Its dates of the last weeks, to count who came.</summary>
-    public ImmutableArray<OfferingDate> Past { get; init; } = [];
+    public ImmutableArray<Occurrence> Past { get; init; } = [];
 
     /// <summary>The last days on which it took place, latest first.</summary>
     internal IEnumerable<DateOnly> PastDays => Past.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
@@ -176,13 +177,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
     internal static string ValueOf(WeeklyTime? it) => names.HowOftenOf(it);
 
     /// <summary>The day of a date in Norway.</summary>
-    internal static DateOnly DayOf(OfferingDate it) => DateOnly.FromDateTime(NorwegianDates.Local(it.Starts));
+    internal static DateOnly DayOf(Occurrence it) => DateOnly.FromDateTime(NorwegianDates.Local(it.Starts));
 
     /// <summary>The field for the number of people on a day.</summary>
     internal static string FieldOf(DateOnly day) => $"antall-{Machine(day)}";
 
     /// <summary>The dates of an offering by day, because a day is cancelled as a whole.</summary>
-    internal static IEnumerable<ImmutableArray<OfferingDate>> ByDay(IEnumerable<OfferingDate> dates) =>
+    internal static IEnumerable<ImmutableArray<Occurrence>> ByDay(IEnumerable<Occurrence> dates) =>
         dates.GroupBy(DayOf).Select(it => it.ToImmutableArray());
 
     /// <summary>The ways in which a time can return, each with an example.</summary>

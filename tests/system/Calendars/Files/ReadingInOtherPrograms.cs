@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Offerings;
 using NetworkBackend.Offerings;
@@ -53,7 +54,8 @@ public class ReadingInOtherPrograms
         OfferingView offering = new(new("off-aaaaaaaa"), 1, new("kbt"), OfferingState.Published, group, Example.Entry.Modified, [], []);
 
         var said = await OtherReaders.KhalLists(
-            CalendarFile.Of(Example.Head, OfferingCalendarEndpoints.Entries(CalendarSeries.Of(offering, new(2027, 3, 1)))), new(2027, 3, 1), 92);
+            CalendarFile.Of(Example.Head, OfferingCalendarEndpoints.Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay))),
+            new(2027, 3, 1), 92);
 
         Assert.Equal(23, said.Length);
         Assert.Equal("2027-03-08 18:00 AVLYST: Gruppe CANCELLED", Assert.Single(said, it => !it.EndsWith(" Gruppe CONFIRMED", StringComparison.Ordinal)));

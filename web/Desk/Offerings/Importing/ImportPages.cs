@@ -174,7 +174,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         foreach (var name in named.Distinct(StringComparer.OrdinalIgnoreCase).Take(MostTowns))
         {
             // The search also guesses: "Kafeen" is no town.
-            var found = (await grains.OfferingQueries.Days(name, today, today, cancellation)).Place;
+            var found = (await grains.AgendaQueries.Read(new(today, today) { Place = name }, null, 1, cancellation)).Place?.Name;
             towns[name] = string.Equals(found, name, StringComparison.OrdinalIgnoreCase) ? found : null;
         }
 

@@ -1,21 +1,10 @@
 using System.Collections.Immutable;
-using NetworkBackend.Offerings;
+using NetworkBackend.Agendas;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Offerings;
 
-/// <summary>What somebody looks for among all that is on.</summary>
-public enum Sought
-{
-    /// <summary>Where people can just come.</summary>
-    JustCome,
-    Groups,
-
-    /// <summary>For families and friends.</summary>
-    Relatives,
-}
-
-/// <summary>Names what people can look for, and finds it.</summary>
+/// <summary>Names what people can look for.</summary>
 internal static class SoughtWords
 {
     private static readonly ImmutableArray<(Sought What, string Name)> names =
@@ -25,15 +14,6 @@ internal static class SoughtWords
     {
         /// <summary>Its name in an address, as in <c>?hva=grupper</c>.</summary>
         public string Name => names.First(it => it.What == sought).Name;
-
-        /// <summary>Returns whether an entry of a list is such a thing.</summary>
-        public bool Finds(DayEntry it) => sought == Sought.JustCome ? it.IsForAnybody : it.Facts is { } facts && sought.Finds(facts);
-
-        /// <summary>Returns whether something without dates is such a thing.</summary>
-        public bool Finds(OfferingView it, DateOnly today) => sought == Sought.JustCome ? it.IsForAnybody(today) : sought.Finds(it.Facts);
-
-        private bool Finds(OfferingFacts facts) => sought == Sought.Groups ? facts.Kind is OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup
-            : facts.ForWhom.Contains(ForWhom.Relatives);
     }
 
     extension(SiteWords words)

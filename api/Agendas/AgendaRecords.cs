@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
+
+namespace NetworkBackend.Api.Agendas;
+
+/// <summary>Where an occurrence takes place.</summary>
+/// <param name="Town">The town; null if it is only online or on the telephone, or not known.</param>
+/// <param name="Venue">The house or room; of an activity, its whole place.</param>
+/// <param name="Address">The street address of an offering; null if people get it when they make contact.</param>
+/// <param name="Online">True if people can take part from wherever they are.</param>
+internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string? Address, bool Online);
+
+/// <summary>One date of an offering, or an activity or one of its days.</summary>
+/// <param name="Id">Stays the same when its time of day or its state changes.</param>
+/// <param name="Title">Its title.</param>
+/// <param name="Language">The language of the title.</param>
+/// <param name="Starts">The start.</param>
+/// <param name="Ends">The end.</param>
+/// <param name="WholeDays">True if only the days are known. It then starts and ends at midnight in Norway.</param>
+/// <param name="State">Whether people can count on it.</param>
+/// <param name="Cause">Why they cannot; null if it is on.</param>
+/// <param name="Reason">What people read about its state or its changed time: the words of staff, or a standard sentence.</param>
+/// <param name="Join">What somebody does to take part.</param>
+/// <param name="Centres">The centres behind it, its owner first.</param>
+/// <param name="Place">Where it takes place.</param>
+/// <param name="Page">The URL of its page on the site.</param>
+/// <param name="Offering">The offering of which it is a date.</param>
+/// <param name="Activity">The activity. An activity that gives seats to a date of an offering has both ids.</param>
+internal sealed record OccurrenceResponse(
+    string Id, string Title, string Language, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, OccurrenceState State, OccurrenceCause? Cause,
+    string? Reason, WayToJoin Join, ImmutableArray<OrganisationId> Centres, OccurrencePlaceRecord Place, string Page, OfferingId? Offering,
+    ActivityId? Activity)
+{
+    public static OccurrenceResponse Of(Occurrence it, SiteContext at)
+    {
+        var entry = DayEntry.Of(it, at);
+        return new(
+            it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? at.Words.Of(it.Cause),
+            it.Way, it.Centres, new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
+            it.Activity?.Id);
+    }
+}
+
+/// <summary>A page of the agenda.</summary>
+/// <param name="Place">The place; null without one.</param>
+/// <param name="Guess">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
+/// <param name="Others">Other places that may be meant, to ask which.</param>
+/// <param name="Items">The occurrences that touch the days, earliest first.</param>
+/// <param name="Next">The URL of the next page; null on the last.</param>
+internal sealed record AgendaResponse(string? Place, bool Guess, ImmutableArray<string> Others, ImmutableArray<OccurrenceResponse> Items, string? Next) : IPaged
+{
+    public static AgendaResponse Of(AgendaPage agenda, string? next, SiteContext at) => new(
+        agenda.Place?.Name, agenda.Place?.IsGuess ?? false, agenda.Place?.Others ?? [], [.. agenda.Items.Select(it => OccurrenceResponse.Of(it, at))], next);
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Agendas;
+using NetworkBackend.Api.Agendas;
+using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Offerings;
+using NetworkBackend.Web.Words;
+
+namespace NetworkBackend.Api.Offerings;
+
+/// <summary>The days and the place of a list of dates.</summary>
+/// <param name="Selection">What is asked for; null if the request has a problem.</param>
+/// <param name="Page">The page.</param>
+internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+{
+    private const int MostDays = 62;
+    private const int MostDates = 2000;
+
+    private static readonly Problem tooLong = new(422, "offerings.days", "`to` must be `from` or later, at most two months later, and before the year 9998.");
+
+    public Problem? Problem => Page.AgendaProblem ?? (Selection is null ? tooLong : null);
+
+    public static ValueTask<OfferingDatesFilter?> BindAsync(HttpContext http)
+    {
+        var query = new QueryReader(http);
+        var (days, place) = (query.Days(http, MostDays), query.Text("place"));
+        return new(new OfferingDatesFilter(
+            days is null ? null : days with { Part = AgendaPart.Offerings, Place = place }, query.Page(usual: MostDates, largest: MostDates)));
+    }
+
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
+    {
+        builder.Takes("from", "The first day, for example 2027-01-11. Without it, today.", typeof(DateOnly));
+        builder.Takes("to", "The last day, at most two months later. Without it, a week.", typeof(DateOnly));
+        builder.Takes("place", "A municipality, town or postcode in Norway, as people type it: what is on within 60 kilometres, and online.");
+        builder.TakesPage(MostDates, MostDates);
+    }
+}
+
+/// <summary>Whether a date takes place.</summary>
+internal enum OfferingDateState
+{
+    On,
+    Cancelled,
+    RingFirst,
+}
+
+/// <summary>A date of an offering.</summary>
+/// <param name="Offering">The offering.</param>
+/// <param name="Title">Its title.</param>
+/// <param name="Starts">The start.</param>
+/// <param name="Ends">The end.</param>
+/// <param name="State">Whether it takes place.</param>
+/// <param name="Reason">What people read about a change; null if nothing changed.</param>
+/// <param name="Id">Its id in the agenda.</param>
+/// <param name="Cause">Why it is cancelled or in doubt; null if it is on.</param>
+internal sealed record OfferingDateResponse(
+    OfferingId Offering, string Title, DateTimeOffset Starts, DateTimeOffset Ends, OfferingDateState State, string? Reason, string Id, OccurrenceCause? Cause)
+{
+    public static OfferingDateResponse Of(Occurrence it)
+    {
+        var state = it.State switch
+        {
+            OccurrenceState.On => OfferingDateState.On,
+            OccurrenceState.Cancelled => OfferingDateState.Cancelled,
+            _ => OfferingDateState.RingFirst,
+        };
+        var title = it.Offering!.Facts.Texts.FirstOrDefault()?.Title ?? "";
+        return new(it.Offering.Id, title, it.Starts, it.Ends, state, it.Reason ?? SiteWords.Bokmal.Of(it.Cause), it.Id, it.Cause);
+    }
+}
+
+/// <summary>What is on during some days.</summary>
+/// <param name="Place">The place; null without one.</param>
+/// <param name="Others">Other places that may be meant, to ask which.</param>
+/// <param name="Items">The dates, earliest first.</param>
+/// <param name="Guess">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
+/// <param name="Next">The URL of the next page; null on the last.</param>
+internal sealed record OfferingDatesResponse(string? Place, ImmutableArray<string> Others, ImmutableArray<OfferingDateResponse> Items, bool Guess, string? Next)
+    : IPaged
+{
+    public static OfferingDatesResponse Of(AgendaPage agenda, string? next) =>
+        new(agenda.Place?.Name, agenda.Place?.Others ?? [], [.. agenda.Items.Select(OfferingDateResponse.Of)], agenda.Place?.IsGuess ?? false, next);
+}

@@ -1,0 +1,187 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Which part of the agenda is meant.</summary>
+public enum AgendaPart
+{
+    Everything,
+
+    /// <summary>Dates of offerings, also those that an activity gives seats.</summary>
+    Offerings,
+    Activities,
+}
+
+/// <summary>What somebody looks for among all that is on.</summary>
+public enum Sought
+{
+    /// <summary>Where people can just come.</summary>
+    JustCome,
+    Groups,
+
+    /// <summary>For families and friends.</summary>
+    Relatives,
+}
+
+/// <summary>Selects the occurrences that touch a period. Offerings that nobody has confirmed for half a year are left out, unless one is named.</summary>
+/// <param name="From">The first day, in Norway.</param>
+/// <param name="Until">The last day, inclusive.</param>
+[GenerateSerializer, Immutable, Alias("agenda-selection")]
+public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
+{
+    /// <summary>The first day that can be asked for. Times of earlier ones cannot be converted.</summary>
+    public static DateOnly Earliest { get; } = new(2, 1, 1);
+
+    /// <summary>The last day that can be asked for.</summary>
+    public static DateOnly Latest { get; } = new(9997, 12, 31);
+
+    /// <summary>Which part is meant.</summary>
+    [Id(0)]
+    public AgendaPart Part { get; init; }
+
+    /// <summary>A place as people type it: what is within 60 kilometres, and what is online. An unknown one selects everything.</summary>
+    [Id(1)]
+    public string? Place { get; init; }
+
+    /// <summary>Only of these centres; empty for all.</summary>
+    [Id(2)]
+    public ImmutableArray<OrganisationId> Centres { get; init; } = [];
+
+    /// <summary>Only activities of this network.</summary>
+    [Id(3)]
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Only dates of this offering.</summary>
+    [Id(4)]
+    public OfferingId? Offering { get; init; }
+
+    /// <summary>Only activities with exactly this place, in any letter case.</summary>
+    [Id(5)]
+    public string? Venue { get; init; }
+
+    /// <summary>Only what somebody looks for.</summary>
+    [Id(6)]
+    public Sought? Sought { get; init; }
+
+    /// <summary>True to leave out what is over.</summary>
+    [Id(7)]
+    public bool IsFromNow { get; init; }
+
+    /// <summary>True to leave out what is cancelled.</summary>
+    [Id(8)]
+    public bool WithoutCancelled { get; init; }
+
+    /// <summary>True to include activities of which only the month or the year is known.</summary>
+    [Id(9)]
+    public bool WithRoughTimes { get; init; }
+
+    /// <summary>True for only the first occurrence of each offering and activity.</summary>
+    [Id(10)]
+    public bool IsFirstOfEach { get; init; }
+
+    /// <summary>How many activities after the period follow it, each with its first day.</summary>
+    [Id(11)]
+    public int LaterActivities { get; init; }
+
+    /// <summary>For a glimpse: at most so many of each day. Null for all.</summary>
+    [Id(12)]
+    public int? MostOfADay { get; init; }
+
+    /// <summary>True to ask for the offerings without dates too.</summary>
+    [Id(13)]
+    public bool WithAnyTime { get; init; }
+
+    /// <summary>Everything that is not over, however far ahead.</summary>
+    public static AgendaSelection Coming(DateOnly today) => new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
+}
+
+/// <summary>A position in the agenda, which is ordered by start and id.</summary>
+/// <param name="Starts">The start of an occurrence.</param>
+/// <param name="Id">Its id.</param>
+[GenerateSerializer, Immutable, Alias("agenda-cursor")]
+public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
+{
+    private const int LongestId = 100;
+
+    /// <summary>Reads what <see cref="Write"/> returns; null for any other text.</summary>
+    public static AgendaCursor? Read(string? text) =>
+        text?.Split('_') is [var start, { Length: > 0 and <= LongestId } id] && id.All(it => char.IsAsciiLetterOrDigit(it) || it == '-')
+        && long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks) && ticks <= DateTime.MaxValue.Ticks
+            ? new(new(ticks, TimeSpan.Zero), id) : null;
+
+    /// <summary>Returns it as a text that is safe in a URL.</summary>
+    public string Write() => string.Create(CultureInfo.InvariantCulture, $"{Starts.UtcTicks}_{Id}");
+}
+
+/// <summary>The place that a selection names.</summary>
+/// <param name="Name">As the public register writes it; with its county if others may be meant.</param>
+/// <param name="Others">Other places that may be meant, to ask which.</param>
+/// <param name="IsGuess">True if no place has the name that was typed, but this one nearly has it.</param>
+[GenerateSerializer, Immutable, Alias("agenda-place")]
+public sealed partial record AgendaPlace(string Name, ImmutableArray<string> Others, bool IsGuess);
+
+/// <summary>A page of the agenda.</summary>
+/// <param name="Items">The occurrences.</param>
+/// <param name="Next">The cursor of the next page; null on the last.</param>
+/// <param name="Place">The place that was asked for; null if none was, or if it is none in Norway.</param>
+/// <param name="AnyTime">The offerings without dates, nearest first, if they were asked for.</param>
+[GenerateSerializer, Immutable, Alias("agenda-page")]
+public sealed partial record AgendaPage(ImmutableArray<Occurrence> Items, AgendaCursor? Next, AgendaPlace? Place, ImmutableArray<OfferingView> AnyTime);
+
+/// <summary>A time that returns, as calendars have it: a first date with a rule, and the dates on which the agenda says something else.</summary>
+/// <param name="Number">Its position among the times of the offering.</param>
+/// <param name="Time">The rule.</param>
+/// <param name="Starts">The start of the first date.</param>
+/// <param name="Ends">The end of the first date.</param>
+/// <param name="Until">The end of the day of the last date; null if there is no last one. Some programs lose the last date if this is its start.</param>
+/// <param name="Without">Starts of the rule for which the agenda has no occurrence: public holidays, and days with other times.</param>
+/// <param name="Differing">Occurrences of the rule with another state than the series.</param>
+[GenerateSerializer, Immutable, Alias("offering-series")]
+public sealed partial record OfferingSeries(
+    int Number, WeeklyTime Time, DateTimeOffset Starts, DateTimeOffset Ends, DateTimeOffset? Until, ImmutableArray<DateTimeOffset> Without,
+    ImmutableArray<Occurrence> Differing);
+
+/// <summary>An offering for a calendar.</summary>
+/// <param name="Offering">The offering.</param>
+/// <param name="State">The state of its series: people should ring first if nobody has confirmed it for long.</param>
+/// <param name="Series">Its times.</param>
+/// <param name="Others">Occurrences that no rule gives.</param>
+/// <param name="Modified">When something last changed that its dates follow from.</param>
+[GenerateSerializer, Immutable, Alias("offering-calendar")]
+public sealed partial record OfferingCalendar(
+    OfferingView Offering, OccurrenceState State, ImmutableArray<OfferingSeries> Series, ImmutableArray<Occurrence> Others, DateTimeOffset Modified);
+
+/// <summary>Answers what is on. Every page, feed and calendar shows what it says. Stateless; any key works.</summary>
+[Alias("agenda-queries"), GrainKey('q', "agenda")]
+public interface IAgendaQueries : IGrainWithStringKey
+{
+    /// <summary>Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.</summary>
+    [Alias("read")] Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue count.</summary>
+    [Alias("held")] Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns the places of coming activities, as their organisers wrote them.</summary>
+    [Alias("venues")] Task<ImmutableArray<string>> Venues(CancellationToken cancellation);
+
+    /// <summary>Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.</summary>
+    [Alias("of-activity")] Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
+
+    /// <summary>Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members. Empty for others.</summary>
+    [Alias("of-staff")]
+    Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation);
+
+    /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
+    [Alias("calendar")] Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
+    [Alias("calendar-of")] Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
+}

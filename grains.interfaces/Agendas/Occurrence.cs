@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Whether people can count on an occurrence.</summary>
+public enum OccurrenceState
+{
+    /// <summary>It takes place.</summary>
+    On,
+
+    /// <summary>It may not take place: people should ring before they come.</summary>
+    RingFirst,
+
+    /// <summary>It does not take place.</summary>
+    Cancelled,
+}
+
+/// <summary>Why an occurrence is cancelled or in doubt.</summary>
+public enum OccurrenceCause
+{
+    /// <summary>Its organisers have cancelled it.</summary>
+    CalledOff,
+
+    /// <summary>Its organisers have postponed it, and there is no new date yet.</summary>
+    Postponed,
+
+    /// <summary>Its centre is closed on that day.</summary>
+    CentreClosed,
+
+    /// <summary>It is usually within the centre's opening hours, but these are shorter on that day.</summary>
+    ShorterHours,
+
+    /// <summary>It is 24 or 31 December or Easter Saturday, and nobody has said whether it takes place.</summary>
+    Eve,
+
+    /// <summary>Nobody has confirmed the offering for half a year.</summary>
+    Unchecked,
+}
+
+/// <summary>What somebody does to take part.</summary>
+public enum WayToJoin
+{
+    /// <summary>Nobody can join: it is cancelled or over, or the sign-up is not open.</summary>
+    None,
+
+    /// <summary>They just come.</summary>
+    WalkIn,
+
+    /// <summary>They just ring: it is on the telephone.</summary>
+    Call,
+
+    /// <summary>They ring or write first.</summary>
+    ContactFirst,
+
+    /// <summary>They sign up.</summary>
+    SignUp,
+
+    /// <summary>They sign up for the waiting list.</summary>
+    WaitingList,
+
+    /// <summary>Somebody refers them.</summary>
+    Referral,
+}
+
+/// <summary>How well the start and the end of an occurrence are known.</summary>
+public enum TimePrecision
+{
+    /// <summary>To the minute.</summary>
+    Exact,
+
+    /// <summary>Only the days. It starts and ends at midnight.</summary>
+    Days,
+
+    /// <summary>Only the month or the year in which it will be.</summary>
+    Rough,
+}
+
+/// <summary>Where an occurrence takes place.</summary>
+/// <param name="Town">The town; null if it is only online or on the telephone, or if nobody has said.</param>
+/// <param name="Venue">The house or room; of an activity, its whole place as its organisers wrote it.</param>
+/// <param name="Address">The street address; null if it is not public or not known.</param>
+/// <param name="IsOnline">True if people can take part from wherever they are.</param>
+/// <param name="IsNamed">True if the venue says by itself where it is, so that a map finds it. A room's name does not.</param>
+[GenerateSerializer, Immutable, Alias("occurrence-place")]
+public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false);
+
+/// <summary>One date of an offering, or an activity or one of its days. An activity that gives seats to a date of an offering is both.</summary>
+/// <param name="Id">Stays the same when its time of day or its state changes.</param>
+/// <param name="Starts">The start.</param>
+/// <param name="Ends">The end.</param>
+/// <param name="Centres">The centres behind it, its owner first.</param>
+/// <param name="Place">Where it takes place.</param>
+/// <param name="Way">What somebody does to take part.</param>
+[GenerateSerializer, Immutable, Alias("occurrence")]
+public sealed partial record Occurrence(
+    string Id, DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<OrganisationId> Centres, OccurrencePlace Place, WayToJoin Way)
+{
+    /// <summary>The offering of which it is a date.</summary>
+    [Id(0)]
+    public OfferingView? Offering { get; init; }
+
+    /// <summary>The activity of which it is a day, or the whole.</summary>
+    [Id(1)]
+    public ActivityView? Activity { get; init; }
+
+    /// <summary>Whether people can count on it.</summary>
+    [Id(2)]
+    public OccurrenceState State { get; init; }
+
+    /// <summary>Why they cannot; null if it is on.</summary>
+    [Id(3)]
+    public OccurrenceCause? Cause { get; init; }
+
+    /// <summary>What staff wrote about its state or its changed time; null if they wrote nothing.</summary>
+    [Id(4)]
+    public string? Reason { get; init; }
+
+    /// <summary>How well its times are known.</summary>
+    [Id(5)]
+    public TimePrecision Precision { get; init; }
+
+    /// <summary>The day in Norway on which it starts.</summary>
+    [Id(6)]
+    public DateOnly Day { get; init; }
+
+    /// <summary>True if a place was asked for, and people there can only take part online or on the telephone.</summary>
+    [Id(7)]
+    public bool IsRemote { get; init; }
+
+    /// <summary>True if it does not take place.</summary>
+    public bool IsCancelled => State == OccurrenceState.Cancelled;
+
+    /// <summary>True if it takes place and asks nothing of people before they come or ring.</summary>
+    public bool IsForAnybody => State == OccurrenceState.On && Way is WayToJoin.WalkIn or WayToJoin.Call;
+
+    /// <summary>Its position in the agenda.</summary>
+    public AgendaCursor Cursor => new(Starts, Id);
+}

@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Activities;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Updates;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>An activity with its days, its place on the map, and the centre in whose house it is.</summary>
+internal sealed class PlacedActivity
+{
+    /// <param name="view">The activity.</param>
+    /// <param name="houses">The centres.</param>
+    /// <param name="offering">The offering that it names, if that is public.</param>
+    public PlacedActivity(ActivityView view, IReadOnlyDictionary<OrganisationId, House> houses, OfferingView? offering)
+    {
+        var (line, owner) = (view.Profile.Place, houses.GetValueOrDefault(view.Owner));
+        var named = line is null ? null : Whereabouts.Of(null, line, owner?.Profile.Region) ?? Whereabouts.Of(line, null, owner?.Profile.Region);
+        var isNamed = named is not null || (line is not null && Premises.HasStreet(line));
+        var isOnSite = view.Format != ActivityFormat.Digital;
+        View = view;
+        Centres = [.. view.Organisers.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id).Prepend(view.Owner).Distinct()];
+        Offering = offering is not null && Centres.Contains(offering.Owner) ? offering : null;
+        OnMap = isOnSite ? named ?? owner?.Place : null;
+
+        // A line that does not say where it is, such as a room's name, means the owner's house.
+        Host = !isOnSite ? null : !isNamed ? owner
+            : Centres.Select(houses.GetValueOrDefault).FirstOrDefault(it => it is not null && Premises.Contain(it, line!, OnMap));
+        Place = new(OnMap?.Name, isOnSite ? line : null, Address: null, IsOnline: view.Format != ActivityFormat.Physical, isNamed);
+        (Precision, Days) = ActivityOccurrences.DaysOf(view);
+        (Starts, Ends) = (Days.Min(it => it.Starts), Days.Max(it => it.Ends));
+    }
+
+    public ActivityView View { get; }
+
+    public ImmutableArray<OrganisationId> Centres { get; }
+
+    /// <summary>The offering whose dates it gives seats.</summary>
+    public OfferingView? Offering { get; }
+
+    /// <summary>Null if it is only online, or if nobody knows where its centre is.</summary>
+    public Place? OnMap { get; }
+
+    /// <summary>The centre in whose house it is; null if it is elsewhere.</summary>
+    public House? Host { get; }
+
+    public OccurrencePlace Place { get; }
+
+    public TimePrecision Precision { get; }
+
+    /// <summary>When it meets, at least once.</summary>
+    public ImmutableArray<ActivityDay> Days { get; }
+
+    public DateTimeOffset Starts { get; }
+
+    public DateTimeOffset Ends { get; }
+
+    /// <summary>The dates of an offering that it takes the place of.</summary>
+    public IEnumerable<(OfferingId, DateOnly)> StandsInFor => Offering is null || Precision != TimePrecision.Exact ? [] : Days.Select(it => (Offering.Id, it.Day));
+}
+
+/// <summary>One day of an activity's programme, or the whole activity.</summary>
+internal readonly record struct ActivityDay(DateOnly Day, DateTimeOffset Starts, DateTimeOffset Ends);
+
+/// <summary>The occurrences of an activity, each with its state. Pure.</summary>
+internal static class ActivityOccurrences
+{
+    /// <summary>One for each day of its programme if that has several, so that a course on eight Tuesdays does not fill seven weeks. Otherwise one.</summary>
+    public static (TimePrecision Precision, ImmutableArray<ActivityDay> Days) DaysOf(ActivityView activity)
+    {
+        if (activity is not { Starts: { } starts, Ends: { } ends })
+        {
+            return Period.TryParse(activity.Period, out var period)
+                ? (activity.Period!.Length >= "yyyy-MM-dd".Length ? TimePrecision.Days : TimePrecision.Rough, [new(period.First, period.Begins, period.Ends)])
+                : (TimePrecision.Rough, [new(Oslo.DayOf(activity.Dated), activity.Dated, activity.Dated)]);
+        }
+
+        ImmutableArray<ActivityDay> days =
+        [
+            .. from day in activity.Programme.GroupBy(it => PlannedDays.Of(it.Starts, starts))
+               orderby day.Key
+               let first = day.Min(it => it.Starts)
+               select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
+        ];
+        return (TimePrecision.Exact, days.DistinctBy(it => it.Day).Count() == days.Length && days.Length > 1 ? days : [new(Oslo.DayOf(starts), starts, ends)]);
+    }
+
+    /// <summary>The first one has the id of the activity, and later ones their date too.</summary>
+    public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) => activity.Days.Select((day, number) => Of(
+        activity, number == 0 ? activity.View.Id.Value : string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day.Day:yyyyMMdd}"), day, now));
+
+    /// <summary>The activity from its first day to its last, as one entry.</summary>
+    public static Occurrence Whole(PlacedActivity activity, DateTimeOffset now) =>
+        Of(activity, activity.View.Id.Value, new(activity.Days[0].Day, activity.Starts, activity.Ends), now);
+
+    private static Occurrence Of(PlacedActivity activity, string id, ActivityDay day, DateTimeOffset now)
+    {
+        var view = activity.View;
+        Occurrence occurrence = new(id, day.Starts, day.Ends, activity.Centres, activity.Place, WayTo(view, now))
+        {
+            Activity = view, Offering = activity.Offering, Precision = activity.Precision, Day = day.Day,
+        };
+        return view.State switch
+        {
+            ActivityState.Cancelled => occurrence.Cancelled(OccurrenceCause.CalledOff, view.Reason),
+            ActivityState.Postponed => occurrence.Cancelled(OccurrenceCause.Postponed, view.Reason),
+            ActivityState.Held or ActivityState.Reported => occurrence,
+
+            // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
+            _ => ClosingOf(activity, day, now) is { } closing ? occurrence.InDoubt(closing.Cause, closing.Reason) : occurrence,
+        };
+    }
+
+    /// <summary>Of an entry over many days, the day on which somebody would go counts: the first, or today.</summary>
+    private static Closing? ClosingOf(PlacedActivity activity, ActivityDay day, DateTimeOffset now)
+    {
+        var isUnderWay = day.Starts < now && now < day.Ends && day.Ends - day.Starts > TimeSpan.FromDays(1);
+        var date = isUnderWay ? Oslo.DayOf(now) : day.Day;
+        var goesOn = activity.Offering?.Facts.Times.On(date).Exception is { DespiteClosing: true };
+        return goesOn || activity.Precision == TimePrecision.Rough ? null
+            : Closings.Of(activity.Host, date, day.Starts) is { Cause: OccurrenceCause.CentreClosed } closing ? closing : null;
+    }
+
+    /// <summary>Online, people need the link, so they cannot just come. Nobody can sign up once it has begun.</summary>
+    private static WayToJoin WayTo(ActivityView activity, DateTimeOffset now) => activity.State switch
+    {
+        ActivityState.Full when !(activity.Starts <= now) => WayToJoin.WaitingList,
+        ActivityState.Open or ActivityState.Confirmed
+            when activity.Format != ActivityFormat.Digital && activity.Pools.All(it => it.Capacity is null) => WayToJoin.WalkIn,
+        ActivityState.Open when !(activity.Starts <= now) => WayToJoin.SignUp,
+        _ => WayToJoin.None,
+    };
+}

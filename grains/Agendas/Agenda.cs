@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>The one answer to "what is on?". Pure.</summary>
+internal static class Agenda
+{
+    public static IComparer<AgendaCursor> Order { get; } = Comparer<AgendaCursor>.Create(
+        (one, other) => one.Starts == other.Starts ? string.CompareOrdinal(one.Id, other.Id) : one.Starts.CompareTo(other.Starts));
+
+    /// <summary>The occurrences that touch a period, by start and id. They are computed day by day, as far as the caller reads.</summary>
+    /// <param name="offerings">The offerings whose dates are wanted.</param>
+    /// <param name="activities">The activities that are wanted.</param>
+    /// <param name="standIns">The days on which any activity, wanted or not, takes the place of an offering's date.</param>
+    /// <param name="period">The days.</param>
+    /// <param name="now">The current time.</param>
+    public static IEnumerable<Occurrence> Of(
+        ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, IReadOnlySet<(OfferingId, DateOnly)> standIns, Period period,
+        DateTimeOffset now)
+    {
+        var (begins, ends) = (period.Begins, period.Ends);
+        var days = activities.Where(it => it.Starts < ends && it.Ends >= begins).SelectMany(it => ActivityOccurrences.Of(it, now))
+            .OrderBy(it => it.Cursor, Order);
+        return Merged(DatesOf(offerings, standIns, period, Oslo.DayOf(now)), days)
+            .TakeWhile(it => it.Starts < ends).Where(it => it.Ends > begins || it.Starts >= begins);
+    }
+
+    /// <summary>Begins a day early, because a date can last past midnight.</summary>
+    private static IEnumerable<Occurrence> DatesOf(
+        ImmutableArray<PlacedOffering> offerings, IReadOnlySet<(OfferingId, DateOnly)> standIns, Period period, DateOnly today)
+    {
+        var last = offerings.Select(it => it.LastDay).DefaultIfEmpty().Max();
+        for (var day = period.First.AddDays(-1); day <= period.Last && day <= last; day = day.AddDays(1))
+        {
+            List<Occurrence> dates = [];
+            foreach (var offering in offerings)
+            {
+                if (offering.MayBeOn(day) && !standIns.Contains((offering.View.Id, day)))
+                {
+                    dates.AddRange(OfferingOccurrences.On(offering, day, today));
+                }
+            }
+
+            foreach (var date in dates.OrderBy(it => it.Cursor, Order))
+            {
+                yield return date;
+            }
+        }
+    }
+
+    private static IEnumerable<Occurrence> Merged(IEnumerable<Occurrence> first, IEnumerable<Occurrence> second)
+    {
+        using var others = second.GetEnumerator();
+        var hasOther = others.MoveNext();
+        foreach (var occurrence in first)
+        {
+            for (; hasOther && Order.Compare(others.Current.Cursor, occurrence.Cursor) < 0; hasOther = others.MoveNext())
+            {
+                yield return others.Current;
+            }
+
+            yield return occurrence;
+        }
+
+        for (; hasOther; hasOther = others.MoveNext())
+        {
+            yield return others.Current;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Agendas;
+
+[GrainType("agenda-queries"), StatelessWorker]
+internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaRows rows, TimeProvider clock) : Grain, IAgendaQueries
+{
+    private const int ActivitiesAtOnce = 200;
+
+    public async Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation)
+    {
+        var page = new SelectedAgenda(await copy.Current(cancellation), selection, clock.GetUtcNow()).Page(after, limit);
+        return page with { Items = await rows.WithCurrentSeats(page.Items, cancellation) };
+    }
+
+    public async Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation) =>
+        new SelectedAgenda(await copy.Current(cancellation), selection, clock.GetUtcNow()).Held(before, limit);
+
+    public async Task<ImmutableArray<string>> Venues(CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        return
+        [
+            .. (await copy.Current(cancellation)).Activities
+                .Where(it => it.Ends > now && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
+                .Select(it => it.View.Profile.Place).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal),
+        ];
+    }
+
+    public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
+        await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(
+            async it => ActivityOccurrences.Of((await copy.Current(cancellation)).Placed(it), clock.GetUtcNow()).ToImmutableArray());
+
+    public async Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation)
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return [];
+        }
+
+        var offerings = (await GrainFactory.OfferingQueries.DaysOf(by, centre, clock.GetUtcNow(), days: 0, limit: 0, cancellation)).Offerings;
+        var planned = await Planned(by, centre, cancellation);
+        var sources = await copy.Current(cancellation);
+        var activities = planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre));
+        return [.. Agenda.Of([.. offerings.Select(sources.Placed)], activities, ImmutableHashSet<(OfferingId, DateOnly)>.Empty, new(from, until), clock.GetUtcNow())];
+    }
+
+    public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)
+    {
+        var (sources, now) = (await copy.Current(cancellation), clock.GetUtcNow());
+        return
+        [
+            .. sources.OfferingsOf[centre].Where(it => !it.IsInDoubt(Oslo.DayOf(now))).OrderBy(it => it.View.Id.Value, StringComparer.Ordinal)
+                .Select(it => CalendarSeries.Of(it, sources.ActivitiesOf[centre], now)),
+        ];
+    }
+
+    public async Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation) =>
+        await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async it =>
+        {
+            var sources = await copy.Current(cancellation);
+            return CalendarSeries.Of(sources.Placed(it), sources.ActivitiesOf[it.Owner], clock.GetUtcNow());
+        });
+
+    /// <summary>All activities of a centre that people expect to take place.</summary>
+    private async Task<List<ActivityView>> Planned(Caller by, OrganisationId centre, CancellationToken cancellation)
+    {
+        ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, From: null, To: null)
+        {
+            States = [ActivityState.Confirmed, ActivityState.Open, ActivityState.Full],
+        };
+        List<ActivityView> all = [];
+        ImmutableArray<ActivityView> page;
+        do
+        {
+            page = await GrainFactory.ActivityQueries.List(by, filter, all is [.., var last] ? new(last.Dated, last.Id) : null, ActivitiesAtOnce, cancellation);
+            all.AddRange(page);
+        }
+        while (page.Length == ActivitiesAtOnce);
+        return all;
+    }
+}

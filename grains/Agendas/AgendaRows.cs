@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Reads the sources of the agenda from the read model: those with some ids, or all for null. Each comes with its texts, in one statement.</summary>
+internal sealed class AgendaRows(IReadModel readModel) : ISingleton
+{
+    public async Task<ImmutableArray<House>> Houses(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    {
+        const string Query = """
+            SELECT c.id AS id, c.profile AS profile, h.hours AS hours, t.hash AS hash, t.title AS title, t.body AS body,
+              (SELECT g.at FROM change g WHERE g.resource = 'centre' AND g.id = c.id ORDER BY g.seq DESC LIMIT 1) AS changed
+            FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id LEFT JOIN content t ON t.stream = 'hours/o:' || c.id AND NOT t.redacted
+            WHERE c.closing IS NULL
+            """;
+        var found = await readModel.Query(
+            Of(Query, "c.id", ids),
+            row => (Id: row.Text("id"), Profile: row.Text("profile"), Hours: row.TextOrNull("hours"), Changed: row.TimeOrNull("changed"), Text: TextOf(row)),
+            cancellation);
+        return
+        [
+            .. from rows in found.GroupBy(it => it.Id)
+               let row = rows.First()
+               let hours = row.Hours is null ? null : HoursTexts.Whole(JournalJson.Read<CentreHours>(row.Hours), Among(rows.Select(it => it.Text)))
+               select new House(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours) { Changed = row.Changed ?? default },
+        ];
+    }
+
+    public async Task<ImmutableArray<OfferingView>> Offerings(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    {
+        const string Query = """
+            SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body
+            FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
+            WHERE o.state = 'Published' AND o.members_of = ''
+            """;
+        var found = await readModel.Query(
+            Of(Query, "o.id", ids),
+            row => (Id: row.Text("id"), Version: row.Long("version"), Owner: row.Text("owner"), Facts: row.Text("facts"), Changed: row.Time("changed"),
+                Text: TextOf(row)),
+            cancellation);
+        return
+        [
+            .. from rows in found.GroupBy(it => it.Id)
+               let row = rows.First()
+               let facts = OfferingTexts.Whole(JournalJson.Read<OfferingFacts>(row.Facts), Among(rows.Select(it => it.Text)))
+               select new OfferingView(new(row.Id), row.Version, new(row.Owner), OfferingState.Published, facts, row.Changed, Years: [], Counts: []),
+        ];
+    }
+
+    public Task<ImmutableArray<ActivityView>> Activities(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    {
+        const string Query = $"""
+            SELECT {ActivityListQuery.Columns} FROM activity_row a {ActivityListQuery.WithReason}
+            WHERE EXISTS (SELECT 1 FROM activity_label l WHERE l.activity = a.id AND l.kind = 'all' AND l.value = '')
+            """;
+        return readModel.Query(Of(Query, "a.id", ids), row => ActivityQueries.View(row, Caller.Public), cancellation);
+    }
+
+    /// <summary>
+    /// The same occurrences with the seats and the reasons of now. Neither a registration nor the erasure of a reason is a public change.
+    /// </summary>
+    public async Task<ImmutableArray<Occurrence>> WithCurrentSeats(ImmutableArray<Occurrence> occurrences, CancellationToken cancellation)
+    {
+        string[] ids =
+        [
+            .. occurrences.Select(it => it.Activity).OfType<ActivityView>()
+                .Where(it => it.Reason is not null || it.State == ActivityState.Open).Select(it => it.Id.Value).Distinct(),
+        ];
+        if (ids.Length == 0)
+        {
+            return occurrences;
+        }
+
+        var found = await readModel.Query(
+            Statements.In($"SELECT a.id AS id, a.pools AS pools, c.body AS reason FROM activity_row a {ActivityListQuery.WithReason} WHERE a.id IN", ids),
+            row => (Id: row.Text("id"), Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")), Reason: row.TextOrNull("reason")), cancellation);
+        var current = found.ToDictionary(it => it.Id);
+        return
+        [
+            .. occurrences.Select(it => it.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
+                ? it with
+                {
+                    Activity = activity with { Pools = row.Pools, Reason = row.Reason },
+                    Reason = it.IsCancelled ? row.Reason : it.Reason,
+                }
+                : it),
+        ];
+    }
+
+    private static Statement Of(string query, string key, IReadOnlyCollection<string>? ids) =>
+        ids is null ? new(query, []) : Statements.In($"{query} AND {key} IN", ids);
+
+    private static StoredText? TextOf(IRow row) => row.TextOrNull("hash") is { } hash ? new(hash, row.Text("title"), "", row.Text("body")) : null;
+
+    private static Func<string, StoredText?> Among(IEnumerable<StoredText?> texts) => texts.OfType<StoredText>().ToDictionary(it => it.Hash).GetValueOrDefault;
+}

@@ -1,0 +1,68 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>All that doors and the public agenda follow from. Immutable, apart from what it remembers of its own results. Thread-safe.</summary>
+internal sealed class AgendaSources
+{
+    private readonly Lazy<FrozenDictionary<string, ActivityId>> announced;
+    private Street? street;
+
+    /// <param name="houses">The centres that are not closed for good.</param>
+    /// <param name="offerings">The published offerings that everybody may see.</param>
+    /// <param name="activities">The activities that are in lists.</param>
+    /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
+    public AgendaSources(IEnumerable<House> houses, IEnumerable<OfferingView> offerings, IEnumerable<ActivityView> activities, AgendaSources? earlier = null)
+    {
+        Houses = houses.ToFrozenDictionary(it => it.Id);
+        var (knownOfferings, knownActivities) = (earlier?.Offerings.ToDictionary(it => it.View.Id), earlier?.Activities.ToDictionary(it => it.View.Id));
+        bool IsSame(OrganisationId centre) => ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
+        Offerings =
+        [
+            .. from view in offerings
+               let known = knownOfferings?.GetValueOrDefault(view.Id)
+               select ReferenceEquals(known?.View, view) && IsSame(view.Owner) ? known : Placed(view),
+        ];
+        OfferingsOf = Offerings.ToLookup(it => it.View.Owner);
+        Activities =
+        [
+            .. from view in activities
+               let known = knownActivities?.GetValueOrDefault(view.Id)
+               select ReferenceEquals(known?.View, view) && view.Profile.Offering is null && known.Centres.All(IsSame) ? known : Placed(view),
+        ];
+        ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
+        StandIns = Activities.SelectMany(it => it.StandsInFor).ToFrozenSet();
+        announced = new(() => Activities.ToFrozenDictionary(it => ActivityAnnouncement.IdFor(it.View.Id).Value, it => it.View.Id, StringComparer.Ordinal));
+    }
+
+    public FrozenDictionary<OrganisationId, House> Houses { get; }
+
+    public ImmutableArray<PlacedOffering> Offerings { get; }
+
+    public ImmutableArray<PlacedActivity> Activities { get; }
+
+    public ILookup<OrganisationId, PlacedOffering> OfferingsOf { get; }
+
+    public ILookup<OrganisationId, PlacedActivity> ActivitiesOf { get; }
+
+    /// <summary>The dates of offerings that activities take the place of.</summary>
+    public FrozenSet<(OfferingId, DateOnly)> StandIns { get; }
+
+    public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(offering.Owner));
+
+    public PlacedActivity Placed(ActivityView activity) => new(
+        activity, Houses,
+        activity.Profile.Offering is { } id ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View : null);
+
+    /// <summary>All doors at a moment. They are computed again only when one of them has opened or closed.</summary>
+    public Street StreetAt(DateTimeOffset now) => street is { } known && known.IsRightAt(now) ? known : street = new(Houses.Values, now);
+
+    /// <summary>The activity that an update announces; null for other updates.</summary>
+    public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;
+}

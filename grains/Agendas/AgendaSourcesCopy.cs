@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>
+/// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
+/// copy includes everything that was acknowledged (ADR 45). Thread-safe: callers that meet each read for themselves, and any of their results may stay.
+/// </summary>
+internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : ISingleton
+{
+    /// <summary>After more changes than these, everything is read again.</summary>
+    private const int MostChanges = 500;
+
+    /// <summary>Erasures that are repeated after a restore are no public changes, and must still take effect.</summary>
+    private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
+
+    private Copy? copy;
+
+    public async Task<AgendaSources> Current(CancellationToken cancellation)
+    {
+        var known = Volatile.Read(ref copy);
+        var current = (known is not null && clock.GetElapsedTime(known.Loaded) < longest ? await Refreshed(known, cancellation) : null)
+            ?? await Load(cancellation);
+        if (!ReferenceEquals(current, known))
+        {
+            Volatile.Write(ref copy, current);
+        }
+
+        return current.Sources;
+    }
+
+    /// <summary>The position is read first: rows that are newer than it are merely read once more.</summary>
+    private async Task<Copy> Load(CancellationToken cancellation)
+    {
+        var started = clock.GetTimestamp();
+        var last = await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation);
+        AgendaSources sources = new(await rows.Houses(null, cancellation), await rows.Offerings(null, cancellation), await rows.Activities(null, cancellation));
+        return new(sources, last.SingleOrDefault(), started);
+    }
+
+    /// <summary>Null if too much has changed.</summary>
+    private async Task<Copy?> Refreshed(Copy known, CancellationToken cancellation)
+    {
+        var changes = await readModel.Query(
+            $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MostChanges + 1L}",
+            row => (Position: row.Long("seq"), Resource: row.Text("resource"), Id: row.Text("id")), cancellation);
+        return changes.Length switch
+        {
+            0 => known,
+            > MostChanges => null,
+            _ => new(await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation), changes[^1].Position, known.Loaded),
+        };
+    }
+
+    private async Task<AgendaSources> Changed(AgendaSources sources, ILookup<string, string> changed, CancellationToken cancellation)
+    {
+        if (!changed.Contains("centre") && !changed.Contains("offering") && !changed.Contains("activity"))
+        {
+            return sources;
+        }
+
+        return new(
+            await Replaced(sources.Houses.Values, it => it.Id.Value, [.. changed["centre"]], ids => rows.Houses(ids, cancellation)),
+            await Replaced(sources.Offerings.Select(it => it.View), it => it.Id.Value, [.. changed["offering"]], ids => rows.Offerings(ids, cancellation)),
+            await Replaced(sources.Activities.Select(it => it.View), it => it.Id.Value, [.. changed["activity"]], ids => rows.Activities(ids, cancellation)),
+            sources);
+    }
+
+    /// <summary>What is no longer public is not read again, and so leaves.</summary>
+    private static async Task<IEnumerable<T>> Replaced<T>(
+        IEnumerable<T> known, Func<T, string> idOf, HashSet<string> changed, Func<IReadOnlyCollection<string>, Task<ImmutableArray<T>>> read) =>
+        changed.Count == 0 ? known : known.Where(it => !changed.Contains(idOf(it))).Concat(await read(changed));
+
+    /// <param name="Sources">The sources.</param>
+    /// <param name="Position">They include all public changes up to this one.</param>
+    /// <param name="Loaded">When they were last read whole, as a timestamp of the clock.</param>
+    private sealed record Copy(AgendaSources Sources, long Position, long Loaded);
+}

@@ -1,0 +1,83 @@
+using System.Globalization;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>An offering with its centre and its place on the map.</summary>
+internal sealed class PlacedOffering
+{
+    /// <summary>A bit for each weekday on which it has a time.</summary>
+    private readonly int weekdays;
+
+    /// <param name="view">The offering.</param>
+    /// <param name="house">Its centre; null if that has been closed for good.</param>
+    public PlacedOffering(OfferingView view, House? house)
+    {
+        var (place, times) = (view.Facts.Place, view.Facts.Times);
+        (View, House) = (view, house);
+        OnMap = place.Town is null ? null : Whereabouts.Of(place.Town, place.Address, house?.Profile.Region);
+        Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null);
+        IsAtCentre = house is not null && Premises.Contain(house, place, OnMap);
+        weekdays = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
+        LastDay = view.State != OfferingState.Published ? DateOnly.MinValue
+            : times.Exceptions.Select(it => it.Last).Append(times.Times.IsEmpty ? DateOnly.MinValue : times.Until ?? DateOnly.MaxValue).Max();
+    }
+
+    public OfferingView View { get; }
+
+    public House? House { get; }
+
+    /// <summary>Null if it is online or on the telephone.</summary>
+    public Place? OnMap { get; }
+
+    public OccurrencePlace Place { get; }
+
+    public bool IsAtCentre { get; }
+
+    /// <summary>No date is later than this.</summary>
+    public DateOnly LastDay { get; }
+
+    /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
+    public bool MayBeOn(DateOnly day) => day <= LastDay && ((weekdays & (1 << (int)day.DayOfWeek)) != 0 || !View.Facts.Times.Exceptions.IsEmpty);
+
+    /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>
+    public bool IsInDoubt(DateOnly today) => View.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
+}
+
+/// <summary>The dates of an offering, each with its state. Pure.</summary>
+internal static class OfferingOccurrences
+{
+    /// <summary>The dates that start on a day. One that is cancelled is among them; a public holiday has none.</summary>
+    public static IEnumerable<Occurrence> On(PlacedOffering offering, DateOnly day, DateOnly today)
+    {
+        var (view, week) = (offering.View, offering.View.Facts.Times);
+        var planned = week.On(day);
+        var isCalledOff = planned is { Exception.IsClosing: true, Holiday: null };
+        foreach (var (number, time) in (isCalledOff ? week.Usual(day) : planned.Times).Index())
+        {
+            var (starts, ends) = WeeklyDates.InstantsOf(day, time);
+            var id = string.Create(CultureInfo.InvariantCulture, $"{view.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}");
+            Occurrence date = new(id, starts, ends, [view.Owner], offering.Place, view.Way) { Offering = view, Day = day, Reason = planned.Exception?.Reason };
+            yield return isCalledOff ? date.Cancelled(OccurrenceCause.CalledOff, date.Reason) : WithState(date, offering, planned.Exception, today);
+        }
+    }
+
+    /// <summary>The strongest reason against a date decides.</summary>
+    private static Occurrence WithState(Occurrence date, PlacedOffering offering, WeeklyException? exception, DateOnly today)
+    {
+        var week = offering.View.Facts.Times;
+        var closing = exception is { DespiteClosing: true } ? null : Closings.Of(offering.House, date.Day, date.Starts);
+        return closing switch
+        {
+            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(closing.Cause, closing.Reason),
+            { Cause: OccurrenceCause.CentreClosed } => date.InDoubt(closing.Cause, closing.Reason),
+            not null when offering.IsAtCentre => date.InDoubt(closing.Cause, closing.Reason),
+            _ when offering.IsInDoubt(today) => date.InDoubt(OccurrenceCause.Unchecked, date.Reason),
+            _ when !week.OnHolidays && DoorDays.IsLeftOpen(week, date.Day) => date.InDoubt(OccurrenceCause.Eve, date.Reason),
+            _ => date,
+        };
+    }
+}

@@ -1,0 +1,135 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Chooses from the agenda what a selection asks for. It changes no occurrence. Pure.</summary>
+internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection selection, DateTimeOffset now)
+{
+    /// <summary>Every time that returns has a date within so many days, so nobody looks further for the next one.</summary>
+    private const int DaysToNextDate = 400;
+
+    private readonly SoughtPlace? place = selection.Place is { } typed ? Whereabouts.Sought(typed) : null;
+    private readonly DateOnly today = Oslo.DayOf(now);
+
+    /// <summary>The occurrences after a cursor, earliest first.</summary>
+    public AgendaPage Page(AgendaCursor? after, int limit)
+    {
+        var (offerings, activities) = (Offerings(), Activities());
+        var found = selection.IsFirstOfEach ? FirstOfEach(offerings, activities) : InPeriod(offerings, activities, after).Concat(Later(activities));
+        if (selection.MostOfADay is { } most)
+        {
+            found = Glimpse(found, most);
+        }
+
+        var remote = activities.Where(it => !IsNear(it.OnMap)).Select(it => it.View.Id).ToHashSet();
+        var page = PageOf(found.Where(it => after is null || Agenda.Order.Compare(it.Cursor, after) > 0), limit);
+        return page with
+        {
+            Items = place is null ? page.Items
+                : [.. page.Items.Select(it => it with { IsRemote = it.Activity is { } activity ? remote.Contains(activity.Id) : it.Place.IsOnline })],
+            AnyTime = selection.WithAnyTime ? AnyTime(offerings) : [],
+        };
+    }
+
+    /// <summary>The activities that were held before a cursor, each once, latest first.</summary>
+    public AgendaPage Held(AgendaCursor? before, int limit) => PageOf(
+        Activities().Where(it => it.View.State is ActivityState.Held or ActivityState.Reported)
+            .Select(it => (Activity: it, Cursor: new AgendaCursor(it.Starts, it.View.Id.Value)))
+            .Where(it => before is null || Agenda.Order.Compare(it.Cursor, before) < 0)
+            .OrderByDescending(it => it.Cursor, Agenda.Order).Select(it => ActivityOccurrences.Whole(it.Activity, now)),
+        limit);
+
+    private AgendaPage PageOf(IEnumerable<Occurrence> found, int limit)
+    {
+        ImmutableArray<Occurrence> fetched = [.. found.Take(limit + 1)];
+        return new(
+            fetched[..Math.Min(limit, fetched.Length)], fetched.Length > limit ? fetched[limit - 1].Cursor : null,
+            place is null ? null : new(place.Name, place.Others, place.IsGuess), AnyTime: []);
+    }
+
+    /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
+    private ImmutableArray<PlacedOffering> Offerings() =>
+        selection is not { Part: not AgendaPart.Activities, Network: null, Venue: null } ? [] :
+        [
+            .. (selection.Centres.IsEmpty ? sources.Offerings : selection.Centres.Distinct().SelectMany(it => sources.OfferingsOf[it]))
+                .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
+                .Where(it => (it.Place.IsOnline || IsNear(it.OnMap)) && IsSought(it.View)),
+        ];
+
+    private ImmutableArray<PlacedActivity> Activities() =>
+    [
+        .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
+            .Where(it => selection.Part != AgendaPart.Offerings || it.StandsInFor.Any())
+            .Where(it => selection.Network is not { } network || it.View.Profile.Network == network)
+            .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
+            .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))
+            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering)))
+            .Where(it => it.Place.IsOnline || IsNear(it.OnMap)),
+    ];
+
+    private bool IsNear(Place? there) => place is null || there?.DistanceTo(place.Place) <= Whereabouts.Reach;
+
+    private bool IsSought(OfferingView offering) => selection.Sought switch
+    {
+        Sought.JustCome => offering.Facts.Access == OfferingAccess.WalkIn,
+        Sought.Groups => offering.Facts.Kind is OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup,
+        Sought.Relatives => offering.Facts.ForWhom.Contains(ForWhom.Relatives),
+        _ => true,
+    };
+
+    private bool IsWanted(Occurrence occurrence) =>
+        !(selection.IsFromNow && (occurrence.Ends <= now || occurrence.Activity?.State is ActivityState.Held or ActivityState.Reported))
+        && !(selection.WithoutCancelled && occurrence.IsCancelled)
+        && (selection.WithRoughTimes || occurrence.Precision != TimePrecision.Rough)
+        && (selection.Sought != Sought.JustCome || occurrence.IsForAnybody);
+
+    /// <summary>A later page begins at the day of its cursor, so that it costs as much as the first.</summary>
+    private IEnumerable<Occurrence> InPeriod(ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, AgendaCursor? after)
+    {
+        Period period = new(selection.From, selection.Until);
+        if (after is not null && after.Starts > period.Begins)
+        {
+            period = period with { First = after.Starts < period.Ends ? Oslo.DayOf(after.Starts) : period.Last };
+        }
+
+        return Agenda.Of(offerings, activities, sources.StandIns, period, now).Where(IsWanted);
+    }
+
+    private IEnumerable<Occurrence> Later(ImmutableArray<PlacedActivity> activities)
+    {
+        var ends = Oslo.EndOf(selection.Until);
+        var later = activities.Where(it => it.Starts >= ends && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
+            .OrderBy(it => new AgendaCursor(it.Starts, it.View.Id.Value), Agenda.Order).Take(selection.LaterActivities);
+        return later.Select(it => ActivityOccurrences.Of(it, now).First()).Where(IsWanted);
+    }
+
+    /// <summary>An activity that gives seats to the next date of an offering is the first of both.</summary>
+    private IEnumerable<Occurrence> FirstOfEach(ImmutableArray<PlacedOffering> offerings, ImmutableArray<PlacedActivity> activities)
+    {
+        var standIns = activities.Where(it => it.Offering is not null).ToLookup(it => it.Offering!.Id);
+        var dates = offerings.Select(it => Agenda.Of([it], standIns[it.View.Id], sources.StandIns, UntilNextDate(it), now).FirstOrDefault(IsWanted));
+        var days = Agenda.Of([], activities, sources.StandIns, new(selection.From, selection.Until), now).Where(IsWanted).DistinctBy(it => it.Activity!.Id);
+        return dates.OfType<Occurrence>().Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.Order);
+    }
+
+    private Period UntilNextDate(PlacedOffering offering)
+    {
+        var first = offering.View.Facts.Times.From is { } from && from > selection.From ? from : selection.From;
+        return new(selection.From, selection.Until.DayNumber - first.DayNumber > DaysToNextDate ? first.AddDays(DaysToNextDate) : selection.Until);
+    }
+
+    /// <summary>What has gone on for days comes after what starts today, or a few long courses would fill the glimpse.</summary>
+    private IEnumerable<Occurrence> Glimpse(IEnumerable<Occurrence> all, int mostOfADay) =>
+        all.GroupBy(it => it.Day < selection.From ? selection.From : it.Day)
+            .SelectMany(day => day.OrderBy(it => it.Day < selection.From).Take(mostOfADay)).OrderBy(it => it.Cursor, Agenda.Order);
+
+    private ImmutableArray<OfferingView> AnyTime(ImmutableArray<PlacedOffering> offerings) =>
+    [
+        .. offerings.Where(it => it.View.Facts.Times.Times.IsEmpty).OrderBy(it => it.OnMap is null)
+            .ThenBy(it => place is null ? 0 : it.OnMap?.DistanceTo(place.Place)).ThenBy(it => it.View.Id.Value, StringComparer.Ordinal).Select(it => it.View),
+    ];
+}

@@ -1,0 +1,104 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using System.Xml.Linq;
+using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
+using AngleSharp.Html.Parser;
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>An item of <c>/v1/agenda</c>.</summary>
+internal sealed record Listed(
+    string Id, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, string State, string[] Centres, string Page, string? Offering, string? Activity)
+{
+    public string Path => new Uri(Page).AbsolutePath;
+
+    public DateOnly Day => DateOnly.FromDateTime(NorwegianDates.Local(Starts));
+
+    /// <summary>As a list by day shows it.</summary>
+    public string Row => $"{(WholeDays ? "" : NorwegianDates.Machine(Starts))} {Path} {State}";
+
+    public bool Touches(DateOnly from, DateOnly until) => Day <= until && Ends > NorwegianDates.Midnight(from.ToDateTime(default));
+
+    public string Entry(string? owner) => AgendaOutputs.Entry(owner!, Starts, Ends, State);
+}
+
+/// <summary>Reads what each output says is on, the way its readers do.</summary>
+internal sealed class AgendaOutputs(RunningGateway gateway)
+{
+    public static string Entry(string owner, DateTimeOffset starts, DateTimeOffset ends, string state) =>
+        $"{NorwegianDates.Machine(starts)} {NorwegianDates.Machine(ends)} {owner} {state}";
+
+    public async Task<Listed[]> Api(string address)
+    {
+        List<Listed> all = [];
+        for (var next = address; next is not null;)
+        {
+            var page = (await gateway.Public.Get(next)).IsStatus(200);
+            all.AddRange(page.Items.Select(it => it.Deserialize<Listed>(JsonSerializerOptions.Web)!));
+            next = page.Json.GetProperty("next").GetString();
+        }
+
+        return [.. all];
+    }
+
+    public async Task<IHtmlDocument> Page(string address) =>
+        new HtmlParser().ParseDocument(Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body));
+
+    /// <summary>The rows of a list by day, over all its pages.</summary>
+    public async Task<string[]> Rows(string address)
+    {
+        List<string> rows = [];
+        for (var next = address; next is not null;)
+        {
+            var page = await Page(next);
+            rows.AddRange(page.QuerySelectorAll(".days li").Select(Row));
+            next = page.QuerySelector("a[rel=next]")?.GetAttribute("href");
+        }
+
+        return [.. rows];
+    }
+
+    /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>
+    public async Task<string?> Event(string address) =>
+        (await Page(address)).QuerySelector("script[type='application/ld+json']") is { } script && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
+            ? $"{data.GetProperty("startDate")} {(data.GetProperty("eventStatus").GetString() == "https://schema.org/EventScheduled" ? "on" : "cancelled")}"
+            : null;
+
+    /// <summary>The items of the feed, which the snippet shows too.</summary>
+    public async Task<string[]> Feed(string address) =>
+    [
+        .. from item in XDocument.Parse(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body)).Descendants("item")
+           select $"{item.Element("guid")!.Value} {StateOf(item.Element("title")!.Value.Split(':')[0])}",
+    ];
+
+    /// <summary>The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.</summary>
+    public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until)
+    {
+        var calendar = Ical.Net.Calendar.Load(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body))!;
+        var (begins, ends) = (NorwegianDates.Midnight(from.ToDateTime(default)), NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default)));
+        return
+        [
+            .. from found in calendar.GetOccurrences(new CalDateTime(begins.AddDays(-1).UtcDateTime)).TakeWhile(it => Instant(it.Period.StartTime) < ends.AddDays(1))
+               let entry = (CalendarEvent)found.Source
+               let starts = Instant(found.Period.StartTime)
+               where starts >= begins && starts < ends
+               let state = entry.Status switch { "CONFIRMED" => "on", "TENTATIVE" => "ring-first", _ => "cancelled" }
+               select Entry(System.Text.RegularExpressions.Regex.Match(entry.Uid!, "(off|act)-[a-z0-9]+").Value, starts, Instant(found.Period.EffectiveEndTime!), state),
+        ];
+    }
+
+    private static DateTimeOffset Instant(CalDateTime time) => time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
+
+    private static string Row(IElement row) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{row.QuerySelector("time")?.GetAttribute("datetime")} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(row.QuerySelector("b")?.TextContent)}");
+
+    /// <summary>No offering of the random network asks people to ring first by itself.</summary>
+    public static string StateOf(string? said) => said switch { "Avlyst" or "Utsatt" => "cancelled", "Ring først" => "ring-first", _ => "on" };
+}

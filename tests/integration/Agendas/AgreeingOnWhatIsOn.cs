@@ -1,0 +1,167 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api.Site;
+using NetworkBackend.Api.Start.Options;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Storage;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>Every output says what the agenda says, for random centres, hours, offerings and activities.</summary>
+public class AgreeingOnWhatIsOn
+{
+    /// <summary>Mondays before Christmas, before Easter and the clocks going forward, and before the clocks go back.</summary>
+    private static readonly DateOnly[] mondays = [new(2026, 12, 21), new(2027, 3, 15), new(2027, 10, 18)];
+
+    [Theory, OnDatabases]
+    public async Task holds_day_by_day_also_after_centres_close_on_other_days(DatabaseKind kind)
+    {
+        Random random = new(Trials.Seed);
+        foreach (var monday in mondays[..Trials.Size(1, 3, 3)])
+        {
+            await using var database = await Databases.Fresh(kind);
+            MondayMorning gateway = new(database, monday);
+            await gateway.InitializeAsync();
+            try
+            {
+                RandomNetwork network = new(gateway, random, monday);
+                await network.Make(centres: Trials.Size(2, 8, 20), offeringsOfEach: 5);
+                await Compare(gateway, network, monday);
+                await network.CloseOtherDays(network.Centres[0]);
+                await Compare(gateway, network, monday);
+            }
+            finally
+            {
+                await gateway.DisposeAsync();
+            }
+        }
+    }
+
+    private static async Task Compare(MondayMorning gateway, RandomNetwork network, DateOnly monday)
+    {
+        gateway.Services.GetRequiredService<SiteVersion>().Forget();
+        AgendaOutputs outputs = new(gateway);
+        var last = monday.AddDays(RandomNetwork.Days - 1);
+        var period = $"from={RandomNetwork.Text(monday)}&to={RandomNetwork.Text(last)}";
+        var agenda = await outputs.Api($"/v1/agenda?{period}&limit=37");
+        var coming = agenda.Where(it => it.Ends > gateway.Clock.Now).ToArray();
+        Assert.Equal(agenda.Length, agenda.DistinctBy(it => it.Id).Count());
+        Assert.Equal(["cancelled", "on", "ring-first"], agenda.Select(it => it.State).Distinct().Order());
+        NobodyIsSentToAClosedCentre(network, agenda);
+
+        Same(
+            agenda.Where(it => it.Offering is not null).Select(it => it.Entry(it.Offering)),
+            (await outputs.Api($"/v1/offerings/dates?{period}&limit=50")).Select(it => it.Entry(it.Offering)), "/v1/offerings/dates");
+        await CompareLists(outputs, network, monday, agenda, coming);
+        await CompareCalendars(outputs, network, monday, [.. agenda.Where(it => it.Day >= monday)]);
+        await CompareNextDates(outputs, network, coming);
+    }
+
+    /// <summary>From what was entered, not from the agenda's own rules.</summary>
+    private static void NobodyIsSentToAClosedCentre(RandomNetwork network, Listed[] agenda)
+    {
+        var onClosedDays = agenda
+            .Where(it => it.Activity is null && network.Closed.Contains((it.Centres[0], it.Day)) && !network.GoingOn.Contains((it.Offering!, it.Day))).ToArray();
+        Assert.All(onClosedDays, it => Assert.True(
+            it.State == "cancelled" || (it.State == "ring-first" && !network.Offerings[it.Offering!].IsAtCentre), $"{it}, seed {Trials.Seed}"));
+    }
+
+    private static async Task CompareLists(AgendaOutputs outputs, RandomNetwork network, DateOnly monday, Listed[] agenda, Listed[] coming)
+    {
+        for (var week = monday; week < monday.AddDays(RandomNetwork.Days); week = week.AddDays(7))
+        {
+            var address = week == monday ? "/tilbud" : $"/tilbud?uke={PageQuery.NameOf(week)}";
+            Same(coming.Where(it => it.Touches(week, week.AddDays(6))).Select(it => it.Row), await outputs.Rows(address), address);
+        }
+
+        foreach (var month in new[] { monday, monday.AddDays(RandomNetwork.Days - 1) }.Select(it => new DateOnly(it.Year, it.Month, 1)))
+        {
+            var address = $"/aktiviteter?maned={RandomNetwork.Text(month)[..7]}";
+            var expected = agenda.Where(it => it.Activity is not null && it.Touches(month, month.AddMonths(1).AddDays(-1)));
+            Same(expected.Select(it => it.Row), await outputs.Rows(address), address);
+        }
+
+        foreach (var centre in network.Centres)
+        {
+            var own = coming.Where(it => it.Centres.Contains(centre)).ToArray();
+            var week = own.Where(it => it.Touches(monday, monday.AddDays(6))).Select(it => it.Row).ToArray();
+            var shown = await outputs.Rows($"/sentre/{centre}");
+            Same(week.Take(shown.Length), shown.Take(week.Length), centre);
+            Assert.Empty(shown.Except(own.Select(it => it.Row)));
+            Same(week, await outputs.Rows($"/tilbud?senter={centre}"), $"the week of {centre}");
+        }
+
+        var front = await outputs.Rows("/");
+        Assert.NotEmpty(front);
+        Assert.Empty(front.Except(coming.Where(it => it.State != "cancelled").Select(it => it.Row)));
+    }
+
+    private static async Task CompareCalendars(AgendaOutputs outputs, RandomNetwork network, DateOnly monday, Listed[] agenda)
+    {
+        var last = monday.AddDays(RandomNetwork.Days - 1);
+        Same(
+            agenda.Where(it => it.Activity is not null).Select(it => it.Entry(it.Activity)), await outputs.Calendar("/calendars/all.ics", monday, last), "all.ics");
+        foreach (var centre in network.Centres)
+        {
+            var address = $"/calendars/centres/{centre}/offerings.ics";
+            var expected = agenda.Where(it => it.Offering is not null && it.Centres[0] == centre).Select(it => it.Entry(it.Offering));
+            Same(expected, await outputs.Calendar(address, monday, last), address);
+        }
+
+        foreach (var offering in network.Offerings.Keys)
+        {
+            var address = $"/calendars/offerings/{offering}.ics";
+            Same(agenda.Where(it => it.Offering == offering).Select(it => it.Entry(offering)), await outputs.Calendar(address, monday, last), address);
+        }
+    }
+
+    /// <summary>The feed has the first date of each thing. Search engines get an offering's first date that is on, and an activity's next day.</summary>
+    private static async Task CompareNextDates(AgendaOutputs outputs, RandomNetwork network, Listed[] coming)
+    {
+        foreach (var centre in network.Centres)
+        {
+            var own = coming.Where(it => it.Centres[0] == centre).ToArray();
+            var first = own.Where(it => it.Offering is not null).DistinctBy(it => it.Offering).Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
+            var expected = first.Select(it => $"{it.Page}{(it.Id == it.Activity ? "" : $"#{it.Id}")} {it.State}").ToArray();
+
+            // A monthly offering can have its next date after these weeks.
+            Same(expected, (await outputs.Feed($"/feeds/activities.rss?centre={centre}&limit=100")).Take(expected.Length), $"the feed of {centre}");
+        }
+
+        foreach (var dates in coming.Where(it => it.Offering is not null).GroupBy(it => it.Offering))
+        {
+            if (dates.Take(6).FirstOrDefault(it => it.State == "on") is { } on)
+            {
+                Assert.Equal($"{NorwegianDates.Machine(on.Starts)} on", await outputs.Event($"/tilbud/{dates.Key}"));
+            }
+        }
+
+        foreach (var next in coming.Where(it => it.Activity is not null).DistinctBy(it => it.Activity))
+        {
+            Assert.Equal(next.WholeDays || next.State == "ring-first" ? null : $"{NorwegianDates.Machine(next.Starts)} {next.State}", await outputs.Event(next.Path));
+        }
+    }
+
+    private static void Same(IEnumerable<string> agenda, IEnumerable<string> shown, string output)
+    {
+        var (expected, found) = (agenda.Order(StringComparer.Ordinal).ToArray(), shown.Order(StringComparer.Ordinal).ToArray());
+        Assert.True(
+            expected.SequenceEqual(found),
+            $"{output}, seed {Trials.Seed}: {found.Length} of {expected.Length}\nlacks:\n{string.Join('\n', expected.Except(found))}\n"
+            + $"has besides:\n{string.Join('\n', found.Except(expected))}");
+    }
+
+    private sealed class MondayMorning(FreshDatabase database, DateOnly monday) : RunningGateway
+    {
+        public SetClock Clock { get; } = new(NorwegianDates.Midnight(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
+
+        internal override GatewayOptions Options => new() { ReadsPerMinute = 0, WritesPerMinute = 0, RejectionsPerMinute = 0 };
+
+        protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+
+        protected override void Add(IServiceCollection services) => Clock.Set(services);
+    }
+}

@@ -1,0 +1,70 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>A centre in Hamar closes from Monday 2 to Sunday 15 March 2099. It has a café in the house, a group online, and a course.</summary>
+[Collection("gateway")]
+public class ClosingACentreAtTheDesk(RunningGateway gateway)
+{
+    [Fact]
+    public async Task is_saved_at_once_and_names_what_it_affects()
+    {
+        var (centre, person) = await Closed();
+        using (person)
+        {
+            Assert.StartsWith($"/desk/{centre}/apningstider/stengt/2099-03-02/2099-03-15", person.Address, StringComparison.Ordinal);
+            Assert.Equal(
+                [
+                    "Kafé Avlyst: 3. mars og 10. mars Det går likevel", "Nettgruppe Ring først: 4. mars og 11. mars Det går likevel",
+                    "Malekurs 5. mars. Nettsiden sier «Ring først».",
+                ],
+                person.Page.QuerySelectorAll(".tasks li").Select(it => string.Join(' ', it.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))));
+            Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
+        }
+    }
+
+    [Fact]
+    public async Task lets_one_offering_go_on_and_takes_that_back()
+    {
+        var (centre, person) = await Closed();
+        using (person)
+        {
+            await person.Press("Det går likevel");
+            Assert.Equal(["on", "ring-first", "ring-first"], await States(centre));
+
+            await person.Press("Angre");
+            Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
+            Assert.All((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items, it => Assert.Empty(it.GetProperty("exceptions").EnumerateArray()));
+        }
+    }
+
+    private async Task<string[]> States(string centre) =>
+        [.. (await gateway.Public.Get($"/v1/agenda?from=2099-03-02&centre={centre}")).Items.Select(it => it.GetProperty("state").GetString()!)];
+
+    private async Task<(string Centre, Visitor Person)> Closed()
+    {
+        var centre = gateway.Name("centre");
+        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre, place = "Hamar" }, ("If-None-Match", "*"))).IsStatus(201);
+        foreach (var (title, day, town) in new[] { ("Kafé", "tue", "Hamar"), ("Nettgruppe", "wed", null) })
+        {
+            (await gateway.Operator.Post("/v1/offerings", new
+            {
+                owner = centre, kind = "drop-in", access = "walk-in", town, publish = true, texts = new[] { new { language = "nb", title, body = "" } },
+                times = new[] { new { days = new[] { day }, starts = "11:00", ends = "13:00" } },
+            })).IsStatus(201);
+        }
+
+        var course = (await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = centre, kind = "course", title = "Malekurs", format = "physical", place = "Storstua", starts = "2099-03-05T17:00", ends = "2099-03-05T19:00",
+        })).IsStatus(201);
+        (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);
+
+        var person = await Visitor.For(gateway, centre);
+        await person.Open($"/desk/{centre}/apningstider");
+        await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
+        await person.Press("Stengt", ("dag-fra", "2099-03-02"), ("dag-til", "2099-03-15"), ("grunn", "Oppussing"));
+        return (centre, person);
+    }
+}

@@ -1,0 +1,25 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Closings;
+
+/// <summary>The texts about what a closed centre affects.</summary>
+internal static class ClosingWords
+{
+    extension(DeskWords words)
+    {
+        public string WhatClosingAffects => words["Dette skulle skjedd da", "Dette skulle skjedd då"];
+        public string ClosingLead => words[
+            "Det som er på senteret, er avlyst når dere har stengt. Ved det som er andre steder eller på nett, står det «Ring først». Si fra om noe går likevel.",
+            "Det som er på senteret, er avlyst når de har stengt. Ved det som er andre stader eller på nett, står det «Ring først». Sei frå om noko går likevel."];
+        public string NothingAffected => words["Ingenting er planlagt som dette endrer.", "Ingenting er planlagt som dette endrar."];
+        public string GoesOnAnyway => words["Det går likevel", "Det går likevel"];
+        public string GoesOnInClosedCentre => words["Går som planlagt, selv om senteret er stengt.", "Går som planlagt, sjølv om senteret er stengt."];
+        public string ActivitiesStay => words[
+            "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten hvis du vil avlyse eller flytte den.",
+            "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten om du vil avlyse eller flytte han."];
+        public string SiteSays => words["Nettsiden sier", "Nettsida seier"];
+        public string AsPlanned => words["Står som planlagt.", "Står som planlagt."];
+        public string BackToHours => words["Tilbake til åpningstidene", "Tilbake til opningstidene"];
+        public string OpenOnEasterSaturday => words["Det er påskeaften. Er det åpent?", "Det er påskeaftan. Er det ope?"];
+    }
+}

@@ -1,0 +1,56 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Web.Activities;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Words;
+
+namespace NetworkBackend.Web.Offerings;
+
+/// <summary>Says in words what the agenda says of an occurrence.</summary>
+internal static class OccurrenceWords
+{
+    extension(Occurrence occurrence)
+    {
+        /// <summary>True for an activity that ends on a later day. A date of an offering that passes midnight is one evening.</summary>
+        public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.Local(occurrence.Ends)) > occurrence.Day;
+    }
+
+    extension(SiteWords words)
+    {
+        /// <summary>How to take part, e.g. "Bare kom", unless the state is more important. Null if there is nothing to say.</summary>
+        public string? Say(Occurrence occurrence) => occurrence switch
+        {
+            { Cause: OccurrenceCause.Postponed } => words.Of(ActivityState.Postponed),
+            { State: OccurrenceState.Cancelled } => words.Of(ActivityState.Cancelled),
+            { State: OccurrenceState.RingFirst } => words.RingBefore,
+            { Way: WayToJoin.SignUp, Activity: { } activity } when words.SeatsLeft(activity) is { } left => $"{words.SignUpHere}, {left}",
+            { Activity.State: ActivityState.Held or ActivityState.Reported } => words.Of(ActivityState.Held),
+            _ => words.Of(occurrence.Way),
+        };
+
+        public string? Of(WayToJoin way) => way switch
+        {
+            WayToJoin.WalkIn => words.JustCome,
+            WayToJoin.Call => words["Bare ring", "Berre ring"],
+            WayToJoin.ContactFirst => words.RingBefore,
+            WayToJoin.SignUp => words.SignUpHere,
+            WayToJoin.WaitingList => words.Of(ActivityState.Full),
+            WayToJoin.Referral => words["Du trenger henvisning", "Du treng tilvising"],
+            _ => null,
+        };
+
+        /// <summary>Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing to say.</summary>
+        public string? Why(Occurrence occurrence) =>
+            (words.Of(occurrence.Cause), occurrence.Reason) switch { ({ } cause, { } reason) => $"{cause} {reason}", var (cause, reason) => cause ?? reason };
+
+        /// <summary>Null for causes that the state says by itself.</summary>
+        public string? Of(OccurrenceCause? cause) => cause switch
+        {
+            OccurrenceCause.CentreClosed => words["Senteret er stengt.", "Senteret er stengt."],
+            OccurrenceCause.ShorterHours => words["Senteret har andre åpningstider denne dagen.", "Senteret har andre opningstider denne dagen."],
+            OccurrenceCause.Eve => words["Mange holder stengt denne dagen.", "Mange held stengt denne dagen."],
+            OccurrenceCause.Unchecked => words.DoubtMeans,
+            _ => null,
+        };
+    }
+}
