@@ -15,6 +15,7 @@ Modes; without one, the first five run:
   --posts          publishing updates over HTTP
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
+  --mix            a mix of readers beside 5 writes a second, in a usual network and in one ten times as large
   --deep           long feeds, with 1,000,000 updates
   --responses      large joint responses
   --offerings      the week of one town among the offerings of the whole country
@@ -49,8 +50,8 @@ while [ $# -gt 0 ]; do
     --updates) need_value "$@"; updates=$2; shift 2 ;;
     --seconds) need_value "$@"; seconds=$2; shift 2 ;;
     --tiny) tiny=yes; shift ;;
-    --appends | --start | --posts | --registrations | --pages | --deep | --responses | --offerings | --files | --search | --sources | \
-      --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
+    --appends | --start | --posts | --registrations | --pages | --mix | --deep | --responses | --offerings | --files | --search | \
+      --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
     *) refuse_option "$1" ;;
   esac
 done
@@ -61,7 +62,7 @@ turns=$(scaled 5 1)
 
 need_sdk
 missing=()
-! wants posts pages || command -v wrk >/dev/null || missing+=(wrk)
+! wants posts pages mix || command -v wrk >/dev/null || missing+=(wrk)
 compgen -G '/usr/lib/postgresql/*/bin/pgbench' >/dev/null || missing+=(postgresql)
 if [ ${#missing[@]} -gt 0 ]; then
   [ "$(id -u)" = 0 ] || { echo "This needs ${missing[*]}; install them as root." >&2; exit 1; }
@@ -88,7 +89,7 @@ if [ -z "${BUILT_BENCH:-}" ]; then
   echo "Building …" >&2
   dotnet build "$root/tests/bench/bench.csproj" -c Release -p:RunAnalyzers=false -v quiet --nologo >&2
 fi
-! wants start posts pages streams costs || build_program >&2
+! wants start posts pages mix streams costs || build_program >&2
 bench() { dotnet "$bench_program" "$@"; }
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])' 2>/dev/null || shuf -i 20000-40000 -n 1; }
@@ -281,6 +282,29 @@ measure_pages() {
   read -r here there by < <(in_turn near far)
   row "page near the end of a feed of $entries entries, requests a second" "$there" "first page beyond memory: $here" "$(ratio "$by" 1) × the time"
   ps -o rss= -p "$server_pid" | awk '{ printf "| memory of the server after this | %d MB | budget: 400 MB | %.2f |\n", $1 / 1024, $1 / 1024 / 400 }'
+  stop_server
+}
+
+# Readers of the whole site while news is published, on SQLite and with the documented 512 MB, compared with the cached front page alone.
+measure_mix() {
+  local had=0 size here there by
+  DOTNET_GCHeapHardLimit=0x20000000 NETWORK_TRUSTED_PROXIES=127.0.0.1/32 start_server "$work/mix"
+  mixed() {
+    dotnet "$bench_program" mix-writer "$address" "$work/mix/operator.key" >&2 &
+    local writer=$! status=0
+    PATHS="$work/paths" wrk -t1 -c16 -d"${seconds}s" --timeout 30s -s "$root/deploy/mix.lua" "$address" | awk '/Requests\/sec/ { print $2 }' || status=$?
+    kill "$writer"
+    wait "$writer" || true
+    return "$status"
+  }
+  cached() { wrk_rate "$address/"; }
+  for size in $(scaled '1 10' 1); do
+    bench mix "$address" "$work/mix/operator.key" "$had" "$size" >"$work/paths"
+    had=$size
+    seconds=30 warm_up mixed
+    read -r there here by < <(in_turn cached mixed)
+    row "mix of readers beside 5 writes a second, $size × the usual network" "${here:?}" "cached front page: $there" "$(ratio "$by" 1) × the time"
+  done
   stop_server
 }
 

@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Api.Feeds;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Paging;

@@ -44,7 +44,7 @@ public enum OccurrenceCause
 public enum WayToJoin
 {
     /// <summary>Nobody can join: it is cancelled or over, or the sign-up is not open.</summary>
-    None,
+    NotOpen,
 
     /// <summary>They just come.</summary>
     WalkIn,

@@ -133,6 +133,6 @@ internal static class ActivityOccurrences
         ActivityState.Open or ActivityState.Confirmed
             when activity.Format != ActivityFormat.Digital && activity.Pools.All(it => it.Capacity is null) => WayToJoin.WalkIn,
         ActivityState.Open when !(activity.Starts <= now) => WayToJoin.SignUp,
-        _ => WayToJoin.None,
+        _ => WayToJoin.NotOpen,
     };
 }

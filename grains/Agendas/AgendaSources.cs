@@ -61,7 +61,8 @@ internal sealed class AgendaSources
         activity.Profile.Offering is { } id ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View : null);
 
     /// <summary>All doors at a moment. They are computed again only when one of them has opened or closed.</summary>
-    public Street StreetAt(DateTimeOffset now) => street is { } known && known.IsRightAt(now) ? known : street = new(Houses.Values, now);
+    public Street StreetAt(DateTimeOffset now) =>
+        street is { } known && known.IsRightAt(now) ? known : street = new(Houses.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal), now);
 
     /// <summary>The activity that an update announces; null for other updates.</summary>
     public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;

@@ -27,7 +27,7 @@ internal static class Closings
     extension(Occurrence occurrence)
     {
         public Occurrence Cancelled(OccurrenceCause cause, string? reason) =>
-            occurrence with { State = OccurrenceState.Cancelled, Cause = cause, Reason = reason, Way = WayToJoin.None };
+            occurrence with { State = OccurrenceState.Cancelled, Cause = cause, Reason = reason, Way = WayToJoin.NotOpen };
 
         public Occurrence InDoubt(OccurrenceCause cause, string? reason) => occurrence with { State = OccurrenceState.RingFirst, Cause = cause, Reason = reason };
     }

@@ -43,9 +43,11 @@ internal sealed class Street
     private readonly DateTimeOffset computed;
     private readonly DateTimeOffset changesAt;
 
+    /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
+    /// <param name="now">The moment.</param>
     public Street(IEnumerable<House> houses, DateTimeOffset now)
     {
-        (House House, Door Door)[] doors = [.. houses.OrderBy(it => it.Id.Value, StringComparer.Ordinal).Select(it => (it, DoorOf(it, now)))];
+        (House House, Door Door)[] doors = [.. houses.Select(it => (it, DoorOf(it, now)))];
 
         // Examples have the number 00 00 00 00, which nobody answers.
         House[] answering =

@@ -12,6 +12,8 @@ return args switch
     ["responses", var folder, var database] => await Responses.Run(folder, database),
     ["registrations", var folder, var database] => await Registrations.Run(folder, database),
     ["offerings", var folder, var database] => await Offerings.Run(folder, database),
+    ["mix", var address, var keyFile, var from, var to] => await ReaderMix.Prepare(address, keyFile, from, to),
+    ["mix-writer", var address, var keyFile] => await ReaderMix.Write(address, keyFile),
     ["files", var folder, var database] => await FileCosts.Run(folder, database),
     ["sources", var folder, var database, var sources] => await Sources.Run(folder, database, sources),
     ["webhooks", var folder, var database, var webhooks] => await Webhooks.Run(folder, database, webhooks),
@@ -28,6 +30,6 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, mix ADDRESS KEYFILE FROM TO, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
     return 1;
 }

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api;
 using NetworkBackend.Api.Site;
-using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Gateway.Running;

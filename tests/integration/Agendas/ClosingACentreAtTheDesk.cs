@@ -58,6 +58,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
         var course = (await gateway.Operator.Post("/v1/activities", new
         {
             owner = centre, kind = "course", title = "Malekurs", format = "physical", place = "Storstua", starts = "2099-03-05T17:00", ends = "2099-03-05T19:00",
+            pools = new { physical = new { capacity = 8 } },
         })).IsStatus(201);
         (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);
 

@@ -17,6 +17,7 @@ public partial class RunningTheBenchmarks
         ["--posts"] = "one caller publishes an update, postgres",
         ["--registrations"] = "260 register in the first 0 s, none lost, in the order of arrival, postgres",
         ["--pages"] = "memory of the server after this",
+        ["--mix"] = "mix of readers beside 5 writes a second, 1 × the usual network",
         ["--deep"] = "activating a grain with 200 events, postgres",
         ["--responses"] = "submission of it as Docx, postgres",
         ["--offerings"] = "week of one town among 40 offerings, PostgreSQL",

@@ -1,0 +1,151 @@
+using System.Globalization;
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Silo.Hosting;
+
+namespace NetworkBackend.Bench;
+
+/// <summary>Prepares a mix of readers for wrk: a network that is made through the API, the paths that its readers ask for, and a writer beside them.</summary>
+internal sealed partial class ReaderMix : IDisposable
+{
+    private const int WritesASecond = 5;
+    private const int Rounds = 3000;
+
+    private static readonly int Centres = Scale.Of(65, tiny: 2);
+    private static readonly int Offerings = Scale.Of(300, tiny: 2);
+    private static readonly int Activities = Scale.Of(200, tiny: 1);
+    private static readonly int Updates = Scale.Of(3000, tiny: 2);
+
+    private static readonly string[] popular = ["/", "/sentre", "/tilbud", "/nyheter", "/aktiviteter"];
+    private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri"];
+    private static readonly string[] words =
+        ("håp mestring fellesskap tur kaffe samtale erfaring kurs gruppe ungdom arbeid bolig musikk maling trening middag frivillig kommune møte dugnad "
+            + "hage verksted søvn økonomi identitet mening likeperson høring sommer vinter sykkel fiske kino bibliotek").Split(' ');
+
+    private static readonly string[] towns =
+        ("Oslo Bergen Trondheim Stavanger Drammen Hamar Tromsø Kristiansand Bodø Ålesund Skien Fredrikstad Elverum Gjøvik Molde Alta Narvik Harstad Førde "
+            + "Voss Arendal Larvik Moss Halden Steinkjer Namsos Mosjøen Røros Lillehammer Kongsberg").Split(' ');
+
+    private readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
+    private readonly HttpClient client;
+
+    private ReaderMix(string address, string keyFile)
+    {
+        client = new() { BaseAddress = new(address) };
+        client.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllText(keyFile).Trim());
+    }
+
+    /// <summary>Grows the network from one multiple of the usual size to another, and prints the paths.</summary>
+    public static async Task<int> Prepare(string address, string keyFile, string from, string to)
+    {
+        using ReaderMix mix = new(address, keyFile);
+        var (had, size) = (int.Parse(from, CultureInfo.InvariantCulture), int.Parse(to, CultureInfo.InvariantCulture));
+        Task Each(int usual, Func<int, Task> make) => Parallel.ForAsync(
+            had * usual, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 16 }, (number, _) => new(make(number)));
+        await Each(Centres, mix.Centre);
+        await Each(Offerings, it => mix.Offering(it, it % (size * Centres)));
+        await Each(Activities, it => mix.Activity(it, it % (size * Centres)));
+        await Each(Updates, it => mix.Update(it, it % (size * Centres)));
+        await Console.Out.WriteLineAsync(string.Join('\n', await mix.Paths()));
+        return 0;
+    }
+
+    /// <summary>Publishes updates until the process is ended.</summary>
+    public static async Task<int> Write(string address, string keyFile)
+    {
+        using ReaderMix mix = new(address, keyFile);
+        using PeriodicTimer timer = new(TimeSpan.FromSeconds(1.0 / WritesASecond));
+        for (var number = 0; await timer.WaitForNextTickAsync(); number++)
+        {
+            await mix.Update(number, number % Centres);
+        }
+
+        return 0;
+    }
+
+    public void Dispose() => client.Dispose();
+
+    /// <summary>Half are five popular pages, a quarter a crawler's, an eighth searches, and an eighth ask for a place by its postcode.</summary>
+    private async Task<IEnumerable<string>> Paths()
+    {
+        List<string> all = [];
+        foreach (var sitemap in PathsIn(await client.GetStringAsync("/sitemap.xml")))
+        {
+            all.AddRange(PathsIn(await client.GetStringAsync(sitemap)));
+        }
+
+        Random random = new(1);
+        string[] crawled = [.. all.Shuffle()];
+        string One(string[] of) => of[random.Next(of.Length)];
+        return Enumerable.Range(0, Rounds).SelectMany(round => new[]
+        {
+            One(popular), crawled[2 * round % crawled.Length], One(popular), $"/sok?q={Uri.EscapeDataString($"{One(words)} {One(words)}")}",
+            One(popular), crawled[((2 * round) + 1) % crawled.Length], One(popular),
+            FormattableString.Invariant($"{One(popular[1..3])}?sted={random.Next(1000, 9990)}"),
+        });
+    }
+
+    /// <summary>One in five has no telephone.</summary>
+    private async Task Centre(int number)
+    {
+        var contact = new { address = $"Storgata 1, {TownOf(number)}", telephone = number % 5 == 4 ? null : "62 50 00 11" };
+        await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}", new { kind = "local", name = IdOf(number), place = TownOf(number), contact }, "If-None-Match");
+        var times = new[] { new { days = weekdays, starts = "09:00", ends = number % 3 == 0 ? "22:00" : "15:30" } };
+        await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}/hours", new { times, visits = "walk-in", @checked = today }, "If-None-Match");
+    }
+
+    private Task<JsonElement> Offering(int number, int centre) => Send(HttpMethod.Post, "/v1/offerings", new
+    {
+        owner = IdOf(centre), kind = "drop-in", access = "walk-in", town = TownOf(centre), publish = true, texts = Texts(number, 60),
+        times = new[] { new { days = new[] { weekdays[number % weekdays.Length] }, starts = "17:00", ends = "19:00" } },
+    });
+
+    private async Task Activity(int number, int centre)
+    {
+        var day = today.AddDays(2 + (number % 180)).ToString("O", CultureInfo.InvariantCulture);
+        var made = await Send(HttpMethod.Post, "/v1/activities", new
+        {
+            owner = IdOf(centre), kind = "seminar", title = Text(number, 3), summary = Text(number, 40), format = "physical", starts = $"{day}T10:00",
+            ends = $"{day}T15:00", place = TownOf(centre), pools = new { physical = new { capacity = 40 } },
+        });
+        await Send(HttpMethod.Post, $"/v1/activities/{made.GetProperty("id")}/confirm", new { }, "If-Match");
+        await Send(HttpMethod.Post, $"/v1/activities/{made.GetProperty("id")}/open", new { }, "If-Match");
+    }
+
+    private Task<JsonElement> Update(int number, int centre) =>
+        Send(HttpMethod.Post, "/v1/updates", new { owner = IdOf(centre), publish = true, texts = Texts(number, 130) });
+
+    private async Task<JsonElement> Send(HttpMethod method, string path, object body, string? condition = null)
+    {
+        using HttpRequestMessage request = new(method, path) { Content = JsonContent.Create(body) };
+        request.Headers.Add("Idempotency-Key", Guid.NewGuid().ToString());
+        if (condition is not null)
+        {
+            request.Headers.Add(condition, "*");
+        }
+
+        using var response = await client.SendAsync(request);
+        return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonElement>()
+            : throw new InvalidOperationException($"{method} {path}: {await response.Content.ReadAsStringAsync()}");
+    }
+
+    private static string IdOf(int centre) => FormattableString.Invariant($"senter-{centre}");
+
+    private static string TownOf(int centre) => towns[centre % towns.Length];
+
+    private static object[] Texts(int seed, int length) => [new { language = "nb", title = Text(seed, 3), body = Text(seed, length) }];
+
+    /// <summary>Two words in three are ones that the search ignores.</summary>
+    private static string Text(int seed, int length)
+    {
+        Random random = new(seed);
+        return string.Join(' ', Enumerable.Range(0, length).Select(it => it % 3 == 0 ? words[random.Next(words.Length)] : "og"));
+    }
+
+    private static IEnumerable<string> PathsIn(string sitemap) => Location().Matches(sitemap).Select(it => it.Groups[1].Value);
+
+    [GeneratedRegex("<loc>https?://[^/]+([^<]+)")]
+    private static partial Regex Location();
+}
