@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
@@ -14,6 +15,9 @@ internal static class HelpWordMatches
 
     /// <summary>The most words of a search that are read.</summary>
     private const int MostWords = 50;
+
+    /// <summary>The words of each help phrase with their forms, which every search needs, for as long as the phrase is in use.</summary>
+    private static readonly ConditionalWeakTable<string, HelpWord[]> phrases = [];
 
     /// <summary>What a search leads to, most important first; the help numbers come first for words of crisis.</summary>
     public static ImmutableArray<HelpTarget> Of(string typed, ImmutableArray<HelpEntry> entries)
@@ -31,14 +35,14 @@ internal static class HelpWordMatches
     /// <summary>True if all words of a phrase were typed, in any order.</summary>
     private static bool Has(TypedWord[] typed, string phrase)
     {
-        string[] wanted = [.. SearchWords.Of(phrase).Select(it => it.Word)];
+        var wanted = phrases.GetValue(phrase, text => [.. SearchWords.Of(text).Select(it => new HelpWord(it.Word, [.. WordForms.OfQuery(it.Word)]))]);
         return wanted.Length > 0 && Array.TrueForAll(wanted, word => Array.Exists(typed, it => Means(it, word)));
     }
 
-    private static bool Means(TypedWord typed, string word) =>
-        typed.Word == word || WordForms.OfQuery(word).Any(typed.Forms.Contains)
-        || (word.Length >= ShortestWithTypo && !WordForms.IsNumber(word)
-            && (typed.Word.StartsWith(word, StringComparison.Ordinal) || IsTypo(typed.Word, word)));
+    private static bool Means(TypedWord typed, HelpWord help) =>
+        typed.Word == help.Word || help.Forms.Any(typed.Forms.Contains)
+        || (help.Word.Length >= ShortestWithTypo && !WordForms.IsNumber(help.Word)
+            && (typed.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typed.Word, help.Word)));
 
     /// <summary>True if one letter is wrong, missing, too many, or swapped with the next one.</summary>
     private static bool IsTypo(string typed, string word)
@@ -58,4 +62,7 @@ internal static class HelpWordMatches
 
     /// <summary>A word with the forms under which it is found.</summary>
     private sealed record TypedWord(string Word, ImmutableHashSet<string> Forms);
+
+    /// <summary>A help word with the forms that match it.</summary>
+    private sealed record HelpWord(string Word, ImmutableArray<string> Forms);
 }

@@ -110,9 +110,9 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IE
     {
         var texts = row.Texts.Select(it => it.Hash is null ? (it.Language, Title: it.Title!, Text: it.Text!)
             : kept.TryGetValue((StreamOf(row), it.Hash), out var text) ? (it.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
-            : (it.Language, Title: "", Text: ""));
-        var (shown, title, body) = texts.OrderByDescending(it => it.Language == language).ThenByDescending(it => snippets.CountIn($"{it.Title}\n{it.Text}"))
-            .First();
+            : (it.Language, Title: "", Text: "")).ToArray();
+        var (shown, title, body) = texts is [var only] ? only
+            : texts.OrderByDescending(it => it.Language == language).ThenByDescending(it => snippets.CountIn($"{it.Title}\n{it.Text}")).First();
         return new(
             Kind: row.Kind,
             Id: row.Id,

@@ -21,6 +21,10 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
 
     private readonly Dictionary<string, int> _fits = new(StringComparer.Ordinal);
 
+    /// <summary>The search terms that are no phrases, each with its index and its plain spellings.</summary>
+    private readonly (SearchCriterion Term, int Index, string[] Spellings)[] _singles =
+        [.. wanted.Index().Where(it => it.Item.Words.Length == 1).Select(it => (it.Item, it.Index, WordForms.Spellings(it.Item.Words[0]).ToArray()))];
+
     /// <summary>The number of search terms that occur in a text.</summary>
     public int CountIn(string text) => Matches(text).Select(it => it.Fits).Distinct().Count();
 
@@ -121,8 +125,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     {
         for (var i = 0; i < wanted.Length; i++)
         {
-            if (wanted[i].Words is { Length: > 1 } phrase && at + phrase.Length <= words.Length
-                && phrase.Select((word, k) => words[at + k].Word == word).All(it => it))
+            if (wanted[i].Words is { Length: > 1 } phrase && IsPhraseAt(phrase, words, at))
             {
                 return (i, phrase.Length);
             }
@@ -139,22 +142,23 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
 
     private int Fit(string word)
     {
-        var singles = wanted.Select((it, i) => (It: it, i)).Where(it => it.It.Words.Length == 1).ToArray();
-        foreach (var (it, i) in singles)
+        foreach (var (term, index, spellings) in _singles)
         {
-            if (it.IsBeginning ? word.StartsWith(it.Words[0], StringComparison.Ordinal) : word == it.Words[0]
-                || WordForms.Spellings(it.Words[0]).Contains(word))
+            if (term.IsBeginning ? word.StartsWith(term.Words[0], StringComparison.Ordinal) : word == term.Words[0] || spellings.Contains(word))
             {
-                return i;
+                return index;
             }
         }
 
-        if (WordForms.IsStopWord(word) || singles.All(it => it.It.Forms.IsEmpty))
+        if (WordForms.IsStopWord(word) || Array.TrueForAll(_singles, it => it.Term.Forms.IsEmpty))
         {
             return -1;
         }
 
-        string[] forms = [.. WordForms.OfText(word)];
-        return singles.Where(it => it.It.Forms.Overlaps(forms)).Select(it => it.i).DefaultIfEmpty(-1).First();
+        var forms = SearchTerms.FormsOfText(word);
+        return Array.FindIndex(_singles, it => forms.Any(it.Term.Forms.Contains)) is >= 0 and var found ? _singles[found].Index : -1;
     }
+
+    private static bool IsPhraseAt(ImmutableArray<string> phrase, FoundWord[] words, int at) =>
+        at + phrase.Length <= words.Length && phrase.Select((word, k) => words[at + k].Word == word).All(it => it);
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 
@@ -15,6 +16,9 @@ internal static class SearchWords
 {
     /// <summary>The maximum length of a word. Longer ones are truncated.</summary>
     public const int Longest = 64;
+
+    private static readonly SearchValues<char> usualLetters =
+        SearchValues.Create("abcdefghijklmnopqrstuvwxyzæøåABCDEFGHIJKLMNOPQRSTUVWXYZÆØÅ0123456789");
 
     /// <summary>The words in order. A word with hyphens gives its parts first, then the whole.</summary>
     public static IEnumerable<FoundWord> Of(string text)
@@ -56,6 +60,13 @@ internal static class SearchWords
     /// <summary>The word that starts at a position; with length 0 if there is none.</summary>
     private static FoundWord Next(string text, int start)
     {
+        // Nearly all words of a text are of these letters, and end at a blank or at punctuation. They need no normalising.
+        var length = text.AsSpan(start).IndexOfAnyExcept(usualLetters) is >= 0 and var end ? end : text.Length - start;
+        if (start + length == text.Length || (char.IsAscii(text[start + length]) && !IsApostrophe(text[start + length])))
+        {
+            return new(text.Substring(start, Math.Min(length, Longest)).ToLowerInvariant(), start, length);
+        }
+
         StringBuilder letters = new();
         var at = start;
         while (at < text.Length)
