@@ -36,10 +36,12 @@ internal sealed record DoorResponse(
 internal sealed record OtherTelephoneResponse(OrganisationId Centre, string Telephone);
 
 /// <summary>The doors of all centres.</summary>
-/// <param name="Place">The place from which they are sorted; null without one.</param>
+/// <param name="Place">The place from which they are sorted, with its county if others have that name; null without one.</param>
 /// <param name="Others">Other places of that name, or with nearly the name that was typed, to ask which was meant.</param>
 /// <param name="Items">The doors: open ones first, or with a place the nearest first.</param>
-internal sealed record DoorsResponse(string? Place, ImmutableArray<string> Others, ImmutableArray<DoorResponse> Items);
+/// <param name="Guessed">True if the text does not name the place for certain, e.g. because it is misspelt or is a county. Tell people which was taken.</param>
+/// <param name="Far">True if every centre that takes visits is more than 60 km from the place. Offer telephone and video first.</param>
+internal sealed record DoorsResponse(string? Place, ImmutableArray<string> Others, ImmutableArray<DoorResponse> Items, bool Guessed, bool Far);
 
 /// <summary>From where to look.</summary>
 internal sealed record DoorFilter(string? Place, Problem? Problem) : IBound, Microsoft.AspNetCore.Http.Metadata.IEndpointParameterMetadataProvider
@@ -52,13 +54,14 @@ internal sealed record DoorFilter(string? Place, Problem? Problem) : IBound, Mic
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes("place", "A municipality, town or postcode in Norway, as people type it, for example Elverum. Sorts the centres by distance.");
+        builder.Takes(
+            "place", "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance.");
 }
 
 internal sealed class DoorEndpoints : IEndpoints
 {
     private static readonly Problem noSuchPlace = new(
-        404, "doors.no_such_place", "No municipality or town in Norway has this name. Check the spelling. Without `place`, all centres are listed.");
+        404, "doors.no_such_place", "No place in Norway has this name. Check the spelling, or send a postcode. Without `place`, all centres are listed.");
 
     public static void Map(ApiRoutes routes) =>
         routes.V1.MapGroup("/doors").Under(CentreEndpoints.Chapter).MapMethods("", Endpoints.Read, List).Is(OpenDoorsOperations.ListDoors);
@@ -68,10 +71,10 @@ internal sealed class DoorEndpoints : IEndpoints
         var now = clock.GetUtcNow();
         if (filter.Place is null)
         {
-            return new DoorsResponse(null, [], [.. (await grains.DoorQueries.Now(now, cancellation)).Select(DoorResponse.From)]);
+            return new DoorsResponse(null, [], [.. (await grains.DoorQueries.Now(now, cancellation)).Select(DoorResponse.From)], Guessed: false, Far: false);
         }
 
         return await grains.DoorQueries.Near(filter.Place, now, cancellation) is { } near
-            ? new DoorsResponse(near.Name, near.Others, [.. near.Doors.Select(DoorResponse.From)]) : noSuchPlace;
+            ? new DoorsResponse(near.Name, near.Others, [.. near.Doors.Select(DoorResponse.From)], near.IsGuess, near.IsFar) : noSuchPlace;
     }
 }

@@ -91,9 +91,12 @@ public sealed partial record CentreDoors(Door Door, ImmutableArray<DoorDay> Days
 /// <param name="Others">
 /// Other places that may be meant, with their counties, to ask which; empty if there are none. Each text can be asked for again, e.g. <c>Våler, Innlandet</c>.
 /// </param>
-/// <param name="IsGuess">True if no place has the name that was typed, but this one nearly has it: say so.</param>
+/// <param name="IsGuess">True if the text does not name this place for certain, e.g. because it is misspelt: say so.</param>
+/// <param name="IsFar">True if every centre that takes visits is farther away than people travel: offer telephone and video first.</param>
+/// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
 [GenerateSerializer, Immutable, Alias("doors-from-place")]
-public sealed partial record DoorsFromPlace(string Name, ImmutableArray<Door> Doors, ImmutableArray<string> Others, bool IsGuess = false);
+public sealed partial record DoorsFromPlace(
+    string Name, ImmutableArray<Door> Doors, ImmutableArray<string> Others, bool IsGuess = false, bool IsFar = false, bool IsArea = false);
 
 /// <summary>A centre's opening hours as one line.</summary>
 /// <param name="Centre">The centre.</param>

@@ -43,6 +43,7 @@ public sealed partial record WaitingTask(
         { Consultation: { } consultation } => $"svar/{consultation}",
         { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } => $"aktiviteter/{activity}/folk",
         { Activity: { } activity } => $"aktiviteter/{activity}",
+        { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
         { Offering: { } offering } => $"tilbud/{offering}",
         { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason } => "apningstider",
         _ => "kilder",
@@ -138,10 +139,17 @@ public static class WaitingTypes
     /// <summary>Look again at what became of recommendations, and record it.</summary>
     public const string LookAgain = "recommendations.again";
 
+    /// <summary>Add the postcode to a centre's address, because neither it nor the town names a place.</summary>
+    public const string PlaceUnknown = "centre.place_unknown";
+
+    /// <summary>Add the postcode to a centre's address, because several places have the name of its town.</summary>
+    public const string PlaceAmbiguous = "centre.place_ambiguous";
+
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
-        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped];
+        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
+        PlaceUnknown, PlaceAmbiguous];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

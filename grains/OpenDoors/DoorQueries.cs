@@ -34,7 +34,7 @@ internal sealed class DoorQueries(IReadModel readModel, IEventStore store) : Gra
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
         Whereabouts.Sought(place) is { } sought
-            ? new(sought.Name, Street.From(sought.Place, await Houses(cancellation), now), sought.Others, sought.IsGuess) : null;
+            ? sought.With(Street.From(sought.Place, await Houses(cancellation), now)) : null;
 
     public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
     {

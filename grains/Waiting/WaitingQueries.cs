@@ -8,6 +8,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
+using NetworkBackend.OpenDoors.Places;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -49,7 +50,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
             Responses(staff, centre, cancellation), Hearings(centre, cancellation), Updates(staff, centre, cancellation),
             Activities(staff, centre, cancellation),
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
-            Recommendations(staff, centre, cancellation));
+            Recommendations(staff, centre, cancellation), Place(centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
             .Select(it => (it.Update is null || by.MayReadUpdates()) && (it.Activity is null || by.MayReadActivities()) ? it : it with { Title = "" })
             .ToImmutableArray();
@@ -217,6 +218,10 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
         static DateTimeOffset? Doubtful(OfferingView it) =>
             it.Facts.Checked is { } on ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0))) : null;
     }
+
+    private async Task<IEnumerable<WaitingTask>> Place(OrganisationId centre, CancellationToken cancellation) =>
+        (await GrainFactory.Centre(centre).Get(cancellation)).Value is { Closing: null } view
+            ? PlaceTasks.Of(view.Profile, (await GrainFactory.Hours(centre).Get(cancellation)).Value?.Hours) : [];
 
     /// <summary>One task for each report: to answer as its service, and to look again as its service or its owner.</summary>
     private async Task<IEnumerable<WaitingTask>> Recommendations(Caller staff, OrganisationId centre, CancellationToken cancellation)

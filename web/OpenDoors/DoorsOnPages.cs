@@ -29,7 +29,8 @@ internal static class DoorsOnPages
     /// <param name="cancellation">Cancels the call.</param>
     public static async Task<SitePage?> HelpInstead(
         this IGrainFactory grains, SiteContext at, string? typed, DoorsFromPlace? near, CancellationToken cancellation) =>
-        typed is not null && near is null or { IsGuess: true } && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
+        typed is not null && (near is null or { IsGuess: true } || IsSentence(typed))
+        && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
             ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}") : null;
 
     /// <summary>The nearest doors that people can go to. If all of them are closed, the nearest open one takes the last place.</summary>
@@ -46,4 +47,7 @@ internal static class DoorsOnPages
     /// <summary>The doors that people can go to, and those that they can only call.</summary>
     public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) Split(ImmutableArray<Door> doors) =>
         (doors.RemoveAll(it => it.State == DoorState.NoVisits), doors.RemoveAll(it => it.State != DoorState.NoVisits));
+
+    /// <summary>"Krise i Hamar" names a place and asks for help too. Numbers are those of an address, also 113.</summary>
+    private static bool IsSentence(string typed) => typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);
 }

@@ -1,104 +1,136 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Shared.Search.Words;
 
 namespace NetworkBackend.OpenDoors.Places;
 
-/// <summary>The places of places.txt, by their names and postcodes.</summary>
+/// <summary>The places of places.txt and names.txt, and the areas of areas.txt, by the keys of <see cref="PlaceSpelling"/>.</summary>
 internal sealed class PlaceList
 {
-    /// <summary>Two entries of one name that are closer than this, in kilometres, are one place: a town and the municipality around it.</summary>
+    /// <summary>Two entries of one name and county that are closer than this, in kilometres, are one place: a town and the municipality around it.</summary>
     private const double SamePlace = 30;
 
-    private readonly Dictionary<string, ImmutableArray<Place>> asWritten;
-    private readonly Dictionary<string, ImmutableArray<Place>> asTyped;
-    private readonly (int First, Place Place)[] postcodes;
-    private readonly Dictionary<Place, int> sizes;
+    /// <summary>With this many postcodes, a town is known all over the country.</summary>
+    private const int CodesOfTown = 5;
 
-    private PlaceList(List<Place> places, List<(int First, Place Place)> series)
+    /// <summary>With this many, its short name means it rather than a village with just that name: <c>Mo</c>.</summary>
+    private const int CodesOfCity = 15;
+
+    private static readonly Lazy<PlaceList> all = new(() => new());
+
+    private readonly List<Place> places = [];
+    private readonly ILookup<string, Place> inFile;
+    private readonly Dictionary<Place, int> sizes;
+    private readonly Dictionary<string, ImmutableArray<Place>> names;
+    private readonly Dictionary<string, ImmutableArray<Place>> areas;
+
+    private PlaceList()
     {
-        Count = places.Count;
-        var names = places.SelectMany(it => Short(it.Name).Prepend(it.Name).Select(name => (Name: name, Place: it))).ToArray();
-        asWritten = ByName(names.Select(it => (Normal(it.Name), it.Place)));
-        asTyped = ByName(names.SelectMany(it => Spellings(it.Name).Skip(1).Select(name => (name, it.Place))));
-        Plain = [.. names.Select(it => (PlainOf(Normal(it.Name)), it.Place))];
-        postcodes = [.. series.OrderBy(it => it.First)];
-        sizes = postcodes.Zip(postcodes.Skip(1), (it, next) => (it.Place, Codes: next.First - it.First))
-            .GroupBy(it => it.Place).ToDictionary(it => it.Key, it => it.Sum(one => one.Codes));
+        var series = ReadPlaces();
+        Postcodes = new(series);
+        sizes = series.GroupBy(it => it.Place).ToDictionary(it => it.Key, it => it.Sum(one => one.Last - one.First + 1));
+        inFile = places.ToLookup(it => it.Name, StringComparer.Ordinal);
+
+        places.AddRange(Pairs(';').Select(it => Referred(it.Other) with { Name = it.Name }));
+        var written = places.Select(it => (it.Name, Place: it))
+            .Concat(places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
+            .Concat(Pairs('=').Select(it => (it.Name, Place: places.First(place => place.Name == it.Other))));
+        var byName = written.GroupBy(it => PlaceSpelling.KeyOf(it.Name), it => it.Place).ToDictionary(it => it.Key, Namesakes);
+        var byArea = Lines("areas.txt").Select(it => it.Split(';'))
+            .ToDictionary(it => PlaceSpelling.KeyOf(it[0]), it => it.Skip(1).Select(Referred).ToImmutableArray());
+
+        (names, areas) = (AlsoAsTyped(byName), AlsoAsTyped(byArea));
+        Plain =
+        [
+            .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.PlainOf(it.Key), place))),
+            .. byArea.Select(it => (PlaceSpelling.PlainOf(it.Key), it.Value[0])),
+        ];
     }
 
-    /// <summary>The number of places.</summary>
-    public int Count { get; }
+    /// <summary>The one list, which is read at its first use.</summary>
+    public static PlaceList All => all.Value;
 
-    /// <summary>All names in lower case and without Norwegian letters.</summary>
-    public ImmutableArray<(string Name, Place Place)> Plain { get; }
+    public IReadOnlyList<Place> Places => places;
+
+    public Postcodes Postcodes { get; }
+
+    /// <summary>All keys without Norwegian letters. An area stands there with its first town.</summary>
+    public ImmutableArray<(string Key, Place Place)> Plain { get; }
 
     /// <summary>The places of a name, the largest first; empty for none.</summary>
-    public ImmutableArray<Place> Named(string name) =>
-        asWritten.TryGetValue(Folding.Norwegian(name), out var written) ? written : asTyped.GetValueOrDefault(name, []);
+    public ImmutableArray<Place> Named(string key) => names.GetValueOrDefault(key, []);
 
-    /// <summary>The place of a postcode, or of the one before it if no place has it.</summary>
-    public Place? At(int postcode) => Array.FindLast(postcodes, it => it.First <= postcode).Place;
+    /// <summary>Some towns in a county or a part of the country; empty for no such area.</summary>
+    public ImmutableArray<Place> TownsOf(string key) => areas.GetValueOrDefault(key, []);
+
+    /// <summary>The places that lie in the county of one of these towns.</summary>
+    public ImmutableArray<Place> InCountiesOf(ImmutableArray<Place> towns, ImmutableArray<Place> candidates) =>
+        candidates.RemoveAll(it => !towns.Any(town => town.Area == CountyOf(it)));
 
     /// <summary>About how many postcodes a place has, which says how large it is.</summary>
     public int SizeOf(Place place) => sizes.GetValueOrDefault(place);
 
-    /// <summary>In lower case with single blanks, and without postcodes and the word for a municipality.</summary>
-    public static string Normal(string text)
+    /// <summary>True if people all over the country think of this place when they hear its name.</summary>
+    public bool IsTown(Place place) => SizeOf(place) >= CodesOfTown;
+
+    private static IEnumerable<string> Lines(string file)
     {
-        var words = text.ToLowerInvariant().Replace('-', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        return string.Join(' ', words.Where(it => !IsPostcode(it) && it is not ("kommune" or "by" or "sentrum")));
-    }
-
-    /// <summary>True for four digits.</summary>
-    public static bool IsPostcode(string word) => word.Length == 4 && word.All(char.IsAsciiDigit);
-
-    /// <summary>A name as people write it, and as they type it on other keyboards.</summary>
-    public static IEnumerable<string> Spellings(string name)
-    {
-        var written = Normal(name);
-        return Folding.Of(written).Prepend(written);
-    }
-
-    /// <summary>A name in lower case with the closest plain letters.</summary>
-    public static string PlainOf(string name) => Folding.Of(name).FirstOrDefault(name);
-
-    public static PlaceList Read()
-    {
-        List<Place> places = [];
-        List<(int, Place)> series = [];
-        using StreamReader reader = new(typeof(PlaceList).Assembly.GetManifestResourceStream("doors.places.txt")!);
+        using StreamReader reader = new(typeof(PlaceList).Assembly.GetManifestResourceStream($"doors.{file}")!);
         while (reader.ReadLine() is { } line)
         {
-            if (!line.StartsWith('#') && line.Split(';') is [var name, var area, var latitude, var longitude, .. var postcodes])
+            if (line.Length > 0 && line[0] != '#')
             {
-                places.Add(new(name, area, double.Parse(latitude, CultureInfo.InvariantCulture), double.Parse(longitude, CultureInfo.InvariantCulture)));
-                series.AddRange(postcodes.SelectMany(it => it.Split(' ')).Select(it => (int.Parse(it, CultureInfo.InvariantCulture), places[^1])));
+                yield return line;
             }
         }
-
-        return new(places, series);
     }
 
-    /// <summary>People say <c>Bø</c> for <c>Bø i Telemark</c>.</summary>
-    private static string[] Short(string name) =>
-        (name.Contains(" i ", StringComparison.Ordinal) ? name.Split(" i ") : name.Split(" på ")) is [var first, _] ? [first] : [];
+    private static IEnumerable<(string Name, string Other)> Pairs(char separator) =>
+        Lines("names.txt").Select(it => it.Split(separator)).Where(it => it.Length == 2).Select(it => (it[0], it[1]));
 
-    private static Dictionary<string, ImmutableArray<Place>> ByName(IEnumerable<(string Name, Place Place)> names) =>
-        names.GroupBy(it => it.Name, StringComparer.Ordinal).ToDictionary(
-            it => it.Key, it => Distinct(it.OrderBy(one => Normal(one.Place.Name) == it.Key ? 0 : 1).Select(one => one.Place)), StringComparer.Ordinal);
+    /// <summary>People say <c>Bø</c> for <c>Bø i Telemark</c>, and leave out the letter in <c>Kristiansund N</c>.</summary>
+    private static string[] ShortForms(string name) => name.Split(' ') is [_, "i" or "på", _] or [_, "N" or "S"] ? [name.Split(' ')[0]] : [];
 
-    private static ImmutableArray<Place> Distinct(IEnumerable<Place> places)
+    /// <summary>Adds the keys as they are typed without æ, ø and å, unless another name is written that way.</summary>
+    private static Dictionary<string, ImmutableArray<Place>> AlsoAsTyped(Dictionary<string, ImmutableArray<Place>> written) =>
+        written.SelectMany(it => PlaceSpelling.Typed(it.Key).Select(key => (Key: key, Places: it.Value))).GroupBy(it => it.Key).ToDictionary(
+            it => it.Key, it => written.TryGetValue(it.Key, out var exact) ? exact : [.. it.SelectMany(one => one.Places)], StringComparer.Ordinal);
+
+    private List<PostcodeSeries> ReadPlaces()
+    {
+        List<PostcodeSeries> series = [];
+        foreach (var fields in Lines("places.txt").Select(it => it.Split(';')))
+        {
+            var (latitude, longitude) = (double.Parse(fields[2], CultureInfo.InvariantCulture), double.Parse(fields[3], CultureInfo.InvariantCulture));
+            Place place = new(fields[0], fields[1], latitude, longitude);
+            places.Add(place);
+            series.AddRange(fields.Skip(4).SelectMany(it => it.Split(' ')).Select(it => PostcodeSeries.Parse(it, place)));
+        }
+
+        return series;
+    }
+
+    /// <summary>The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.</summary>
+    private Place Referred(string name) => inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
+
+    /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
+    private string CountyOf(Place place) => inFile[place.Area].FirstOrDefault()?.Area ?? place.Area;
+
+    /// <summary>Joins the entries that are one place. The first of them stays, and counts as large as the largest.</summary>
+    private ImmutableArray<Place> Namesakes(IEnumerable<Place> entries)
     {
         List<Place> distinct = [];
-        foreach (var place in places)
+        foreach (var entry in entries)
         {
-            if (distinct.TrueForAll(it => it.DistanceTo(place) > SamePlace))
+            if (distinct.Find(it => CountyOf(it) == CountyOf(entry) && it.DistanceTo(entry) <= SamePlace) is { } same)
             {
-                distinct.Add(place);
+                sizes[same] = Math.Max(SizeOf(same), SizeOf(entry));
+            }
+            else
+            {
+                distinct.Add(entry);
             }
         }
 
-        return [.. distinct];
+        return [.. distinct.OrderBy(it => SizeOf(it) < CodesOfCity)];
     }
 }

@@ -1,72 +1,65 @@
 using System.Collections.Immutable;
-using System.Globalization;
 
 namespace NetworkBackend.OpenDoors.Places;
 
-/// <summary>Finds the places that people name. The list and its sources are in places.txt.</summary>
+/// <summary>Finds the places that people name. docs/places.md has the rules and the sources.</summary>
 internal static class PlaceNames
 {
     /// <summary>How many places are offered for a name that nobody has.</summary>
     private const int MostGuesses = 4;
 
-    /// <summary>The words before a place in a sentence: <c>kafé i Hamar</c>.</summary>
-    private static readonly string[] before = [" i ", " på ", " ved ", " nær ", " fra ", " frå "];
-
-    private static readonly Lazy<PlaceList> all = new(PlaceList.Read);
-
-    /// <summary>The number of places.</summary>
-    public static int Count => all.Value.Count;
+    /// <summary>From this length on, the beginning of a town's name is taken for it: <c>Trondh</c>.</summary>
+    private const int ShortestBeginning = 5;
 
     /// <summary>
-    /// The places that a text names, the largest first; empty if it names none. Case does not matter, and <c>a</c> may stand for <c>å</c>. A postcode is a
-    /// place too, and beside a name it chooses among the places of that name.
+    /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A postcode, county or municipality beside a
+    /// name chooses between the places of that name.
     /// </summary>
-    public static ImmutableArray<Place> Find(string text)
-    {
-        var typed = PlaceList.Normal(text);
-        var there = PlaceOfCode(text);
-        if (typed.Length == 0)
-        {
-            return there is null ? [] : [there];
-        }
-
-        var last = before.Max(it => typed.LastIndexOf(it, StringComparison.Ordinal) is >= 0 and var at ? at + it.Length : 0);
-        var found = typed.Split('/').Prepend(typed).Append(typed[last..]).Select(it => Named(it.Trim())).FirstOrDefault(it => !it.IsEmpty, []);
-        return there is not null && found.Length > 1 ? [found.MinBy(there.DistanceTo)!] : found;
-    }
+    public static ImmutableArray<Place> Find(string text) => AsSpelt(text, isPlaceAskedFor: true) is { IsName: true } match ? match.Places : [];
 
     /// <summary>
-    /// The places that somebody may mean whose text names none: that of its postcode, or those with nearly the same name, the most likely first. Only for a
-    /// text that should be a place: many other words are close to the name of one.
+    /// The places that somebody may mean, the most likely first, also by a misspelt name. Only for a text that should be a place: many other words are close
+    /// to the name of one.
     /// </summary>
-    public static ImmutableArray<Place> Guess(string text)
+    public static ImmutableArray<Place> Guess(string text) => Match(text).Places;
+
+    /// <summary>What a text that should be a place says, and how certainly.</summary>
+    public static PlaceMatch Match(string text)
     {
-        // As in an address. Beside other words, four digits are more often a year.
-        var town = text[(text.LastIndexOf(',') + 1)..].TrimStart();
-        var typed = PlaceList.PlainOf(PlaceList.Normal(town));
-        if (PlaceOfCode(town.Split(' ')[0]) is { } there && typed.StartsWith(PlaceList.PlainOf(PlaceList.Normal(there.Name))[0]))
+        var phrases = PlaceText.Read(text, isPlaceAskedFor: true);
+        var match = PlaceRules.Apply(phrases);
+        if (match.Certainty > Certainty.Possible || match.IsArea || phrases is [] or [.., { IsStreet: true }])
         {
-            return [there];
+            return match;
         }
 
-        var near = all.Value.Plain.Select(it => (it.Name, it.Place, Wrong: NearSpellings.Between(typed, it.Name))).Where(it => it.Wrong is not null)
-            .OrderBy(it => it.Wrong).ThenBy(it => it.Name[0] != typed[0]).ThenByDescending(it => all.Value.SizeOf(it.Place));
-        return [.. near.Select(it => it.Place).DistinctBy(it => it.Name).Take(MostGuesses)];
-    }
-
-    /// <summary>The place with its area, e.g. <c>våler, østfold</c> or <c>Våler (Østfold)</c>, or every place of that name.</summary>
-    private static ImmutableArray<Place> Named(string typed)
-    {
-        if (typed.IndexOfAny([',', '(']) is > 0 and var end)
+        // All of it before its last part: "Mo i Ranna".
+        var resembling = Resembling(PlaceSpelling.KeyOf(text));
+        if (resembling.IsEmpty && match.Places.IsEmpty)
         {
-            var area = typed[(end + 1)..].Trim(' ', ')');
-            var places = all.Value.Named(typed[..end].Trim());
-            return places.Where(it => PlaceList.Spellings(it.Area).Contains(area)).ToImmutableArray() is { IsEmpty: false } there ? there : places;
+            resembling = Resembling(phrases[^1].Key);
         }
 
-        return all.Value.Named(typed);
+        return resembling.IsEmpty ? match : new(resembling, Certainty.Possible);
     }
 
-    private static Place? PlaceOfCode(string text) =>
-        text.Split([' ', ',']).FirstOrDefault(PlaceList.IsPostcode) is { } code ? all.Value.At(int.Parse(code, CultureInfo.InvariantCulture)) : null;
+    /// <summary>What a text says without any letter being changed.</summary>
+    /// <param name="text">What somebody wrote.</param>
+    /// <param name="isPlaceAskedFor">False for a line that may as well be a house or a room.</param>
+    public static PlaceMatch AsSpelt(string text, bool isPlaceAskedFor) => PlaceRules.Apply(PlaceText.Read(text, isPlaceAskedFor));
+
+    /// <summary>The name by which a place is found again: with its county if others have the same.</summary>
+    public static string UniqueNameOf(Place place) => PlaceList.All.Named(PlaceSpelling.KeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
+
+    private static ImmutableArray<Place> Resembling(string key)
+    {
+        var (list, typed) = (PlaceList.All, PlaceSpelling.PlainOf(key));
+        var near = list.Plain.Select(it => (it.Key, it.Place, Wrong: WrongLetters(typed, it.Key, it.Place))).Where(it => it.Wrong is not null)
+            .OrderBy(it => it.Wrong).ThenBy(it => it.Key[0] != typed[0]).ThenByDescending(it => list.SizeOf(it.Place));
+        return [.. near.Select(it => it.Place).Distinct().Take(MostGuesses)];
+    }
+
+    private static int? WrongLetters(string typed, string key, Place place) =>
+        typed.Length >= ShortestBeginning && key.StartsWith(typed, StringComparison.Ordinal) && PlaceList.All.IsTown(place)
+            ? 1 : NearSpellings.Between(typed, key);
 }

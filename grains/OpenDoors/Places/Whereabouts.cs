@@ -4,10 +4,17 @@ namespace NetworkBackend.OpenDoors.Places;
 
 /// <summary>A place that a visitor asked for.</summary>
 /// <param name="Place">The most likely one.</param>
-/// <param name="Name">Its name; with its county if others may be meant.</param>
+/// <param name="Name">Its name; with its county if others have that name or may be meant. Asking for it again gives the same place.</param>
 /// <param name="Others">Other places that may be meant, with their counties.</param>
-/// <param name="IsGuess">True if no place has the name that was typed.</param>
-internal sealed record SoughtPlace(Place Place, string Name, ImmutableArray<string> Others, bool IsGuess);
+/// <param name="IsGuess">True if the text does not name it for certain.</param>
+/// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
+internal sealed record SoughtPlace(Place Place, string Name, ImmutableArray<string> Others, bool IsGuess, bool IsArea = false)
+{
+    /// <summary>The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.</summary>
+    /// <param name="doors">All doors, with their distances from the place.</param>
+    public DoorsFromPlace With(ImmutableArray<Door> doors) =>
+        new(Name, doors, Others, IsGuess, IsFar: doors.Where(it => it.State != DoorState.NoVisits).Min(it => it.Distance) > Whereabouts.Reach, IsArea);
+}
 
 /// <summary>Says where a centre, an offering or a visitor is. Pure.</summary>
 internal static class Whereabouts
@@ -15,27 +22,66 @@ internal static class Whereabouts
     /// <summary>How far people travel to a centre or a group, in kilometres.</summary>
     public const int Reach = 60;
 
-    /// <summary>The place of a town and a street address; null if neither names one.</summary>
+    /// <summary>The place of a town and a street address; null if neither names one. Misspelt names are not guessed: nobody would see the guess.</summary>
     /// <param name="town">The town, as staff wrote it.</param>
-    /// <param name="address">The street address.</param>
-    /// <param name="region">The region of the centre, which may choose between places of one name.</param>
-    public static Place? Of(string? town, string? address, string? region)
+    /// <param name="address">The street address, or any line that says where something is: <c>Hamar kulturhus</c>.</param>
+    /// <param name="region">The centre's county, part of the country or town, which chooses between places of one name if the address does not.</param>
+    public static Place? Of(string? town, string? address, string? region) => Candidates(town, address, region).FirstOrDefault();
+
+    /// <summary>Every place that <see cref="Of"/> could have taken, its choice first. Several mean that a postcode is needed.</summary>
+    public static ImmutableArray<Place> Candidates(string? town, string? address, string? region)
     {
-        ImmutableArray<Place> places = town is null ? [] : PlaceNames.Find(town);
-        if (places.IsEmpty && address is not null)
+        var named = town is null ? PlaceMatch.None : PlaceNames.AsSpelt(town, isPlaceAskedFor: true);
+        if (named is { Certainty: >= Certainty.Certain, Places: [var only] } && PlaceList.All.IsTown(only))
         {
-            places = PlaceNames.Find(address[(address.LastIndexOf(',') + 1)..]);
+            return named.Places;
         }
 
-        return places.FirstOrDefault(it => it.Area == region) ?? places.FirstOrDefault();
+        var places = Together(named, address is null ? PlaceMatch.None : PlaceNames.AsSpelt(address, isPlaceAskedFor: false));
+        return places.Length > 1 && region is not null ? InRegion(places, PlaceNames.AsSpelt(region, isPlaceAskedFor: true)) : places;
     }
 
     /// <summary>The place that a visitor typed; null if the text is none in Norway.</summary>
     public static SoughtPlace? Sought(string text)
     {
-        var named = PlaceNames.Find(text);
-        return (named.IsEmpty ? PlaceNames.Guess(text) : named) is [var first, .. var others]
-            ? new(first, others.IsEmpty ? first.Name : first.FullName, [.. others.Select(it => it.FullName)], IsGuess: named.IsEmpty)
-            : null;
+        var match = PlaceNames.Match(text);
+        if (match.Places is not [var first, .. var others])
+        {
+            return null;
+        }
+
+        var name = others.IsEmpty || match.IsArea ? PlaceNames.UniqueNameOf(first) : first.FullName;
+        return new(first, name, [.. others.Select(it => it.FullName)], IsGuess: match.Certainty < Certainty.Certain, match.IsArea);
+    }
+
+    /// <summary>The address chooses between the places of the town's name. A postcode far from all of them is at a namesake that the list lacks.</summary>
+    private static ImmutableArray<Place> Together(PlaceMatch town, PlaceMatch address)
+    {
+        if (town.Certainty == Certainty.Possible)
+        {
+            return address.Certainty == Certainty.Possible ? [] : address.Places;
+        }
+
+        if (address is not { Places: [var there], IsArea: false })
+        {
+            return town.Places;
+        }
+
+        if (PlaceRules.Near(town.Places, there) is { } near)
+        {
+            return [near];
+        }
+
+        return address.Certainty == Certainty.Postal ? address.Places : town.Places;
+    }
+
+    private static ImmutableArray<Place> InRegion(ImmutableArray<Place> places, PlaceMatch region)
+    {
+        if (region is { IsArea: false, Places: [var town] } && PlaceRules.Near(places, town) is { } near)
+        {
+            return [near];
+        }
+
+        return PlaceList.All.InCountiesOf(region.Places, places) is { IsEmpty: false } inside ? inside : places;
     }
 }

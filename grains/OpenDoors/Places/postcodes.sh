@@ -4,7 +4,7 @@
 #   for country in NO SJ; do curl -O "https://download.geonames.org/export/zip/$country.zip" && unzip "$country.zip" "$country.txt"; done
 #   bash postcodes.sh NO.txt SJ.txt
 #
-# A place gets the first code of each of its series. A series lasts until the next one begins, so codes that are new since then lead to their neighbour.
+# A place gets the first and the last code of each of its series. A code outside every series leads to the nearest one, as a guess.
 set -euo pipefail
 places=$(dirname "${BASH_SOURCE[0]}")/places.txt
 codes=$(mktemp)
@@ -22,12 +22,13 @@ awk -v OFS=';' '
       far = (north[at] - field[10]) ^ 2 + ((east[at] - field[11]) / 2) ^ 2
       if (!best || far < least) { best = at; least = far }
     }
-    if (!best) { print "no place has the name " field[3] > "/dev/stderr"; next }
-    if (best != last) { series[best] = series[best] (series[best] ? " " : "") field[2] }
+    if (!best) { print "no place has the name " field[3] > "/dev/stderr"; last = 0; next }
+    if (best == last) { sub(/-[0-9]+$/, "", series[best]); series[best] = series[best] "-" field[2] }
+    else { series[best] = series[best] (series[best] == "" ? "" : " ") field[2] }
     last = best
     next
   }
   /^#/ { print; next }
-  { split($0, field, ";"); print field[1], field[2], field[3], field[4] (series[FNR] ? ";" series[FNR] : "") }
+  { split($0, field, ";"); print field[1], field[2], field[3], field[4] (series[FNR] == "" ? "" : ";" series[FNR]) }
 ' "$places" "$codes" "$places" > "$places.new"
 mv "$places.new" "$places"

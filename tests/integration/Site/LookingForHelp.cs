@@ -33,6 +33,25 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task somebody_in_a_crisis_who_also_names_a_place_gets_help() =>
+        Assert.Equal("/sok?q=selvmord%20i%20Hamar", (await gateway.Public.Get("/sentre?sted=selvmord+i+Hamar")).Header("Location"));
+
+    [Theory]
+    [InlineData("/sentre?sted=Longyearbyen")]
+    [InlineData("/sok?q=Longyearbyen")]
+    public async Task far_from_every_centre_telephone_and_video_come_before_the_doors(string address)
+    {
+        var far = (await Page(address)).QuerySelector("main .far:has(~ .doors)")!;
+        Assert.Contains("Det er langt til nærmeste senter", far.TextContent, StringComparison.Ordinal);
+        Assert.Equal(["/tilbud?sted=Longyearbyen", "tel:116123"], far.QuerySelectorAll("a").Select(it => it.GetAttribute("href")));
+        Assert.Null((await Page(address.Replace("Longyearbyen", "Hamar", StringComparison.Ordinal))).QuerySelector("main .far"));
+    }
+
+    [Fact]
+    public async Task a_county_leads_to_one_of_its_towns_and_says_so() => Assert.Equal(
+        "«Innlandet» er stort. Her er det som er nærmest Hamar.", (await Page("/sentre?sted=Innlandet")).QuerySelector("main [role=status]")!.TextContent);
+
+    [Fact]
     public async Task a_centre_asks_nobody_to_ring_without_a_number()
     {
         var centre = await gateway.Centre();

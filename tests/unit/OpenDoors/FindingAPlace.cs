@@ -69,7 +69,7 @@ public class FindingAPlace
 
     [Fact] public void chooses_among_places_of_one_name_by_the_postcode() => Assert.Equal("Østfold", Assert.Single(PlaceNames.Find("1592 Våler")).Area);
 
-    [Fact] public void knows_all_municipalities_and_more() => Assert.True(PlaceNames.Count > 2000);
+    [Fact] public void knows_all_municipalities_and_more() => Assert.True(PlaceList.All.Places.Count > 2000);
 
     [Fact]
     public void asks_which_of_two_is_meant()

@@ -1,0 +1,28 @@
+using NetworkBackend.Centres;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.OpenDoors.Places;
+
+/// <summary>Asks a centre for its postcode if what it wrote does not say where it is. Until then it has no distance, or that of another place.</summary>
+internal static class PlaceTasks
+{
+    /// <summary>The same in Bokmål and Nynorsk, because it is also in e-mails.</summary>
+    private const string Title = "Skriv postnummer i adressa";
+
+    /// <summary>Nothing for a centre that has written neither town nor address, or that cannot be visited.</summary>
+    public static IEnumerable<WaitingTask> Of(CentreProfile profile, CentreHours? hours)
+    {
+        var address = hours?.Address ?? profile.Contact?.Address;
+        if (hours?.Visits == Visits.NoVisits || (profile.Place ?? address) is null)
+        {
+            return [];
+        }
+
+        return Whereabouts.Candidates(profile.Place, address, profile.Region).Length switch
+        {
+            0 => [new(WaitingTypes.PlaceUnknown, Title)],
+            1 => [],
+            _ => [new(WaitingTypes.PlaceAmbiguous, Title)],
+        };
+    }
+}
