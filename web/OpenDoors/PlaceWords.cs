@@ -10,13 +10,10 @@ internal static class PlaceWords
         public string NotFound => words["Vi fant ikke", "Vi fann ikkje"];
         public string ThisIsNear => words["Her er det som er nærmest", "Her er det som er nærmast"];
         public string IsLarge => words["er stort", "er stort"];
+        public string FarFromEveryCentre => words["Det er langt til nærmeste senter:", "Det er langt til nærmaste senter:"];
         public string ByTelephoneAndVideo => words["Se tilbud på telefon og video", "Sjå tilbod på telefon og video"];
         public string DidYouMean => words["Mente du et annet sted?", "Meinte du ein annan stad?"];
         public string TryAnother => words[
             "Skriv et postnummer, en by eller en kommune. Her er alle sentrene:", "Skriv eit postnummer, ein by eller ein kommune. Her er alle sentera:"];
-
-        public string FarFromEveryCentre(int kilometres) => words[
-            $"Det er langt til nærmeste senter: {kilometres}\u00a0km. Du trenger ikke reise for å få noen å snakke med.",
-            $"Det er langt til nærmaste senter: {kilometres}\u00a0km. Du treng ikkje reise for å få nokon å snakke med."];
     }
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.OpenDoors.Places;
 internal static class PlaceRules
 {
     /// <summary>A name lies in the town or municipality after it if they are closer than this, in kilometres: <c>Sandvika, Bærum</c>.</summary>
-    private const int Within = 40;
+    private const int Within = 30;
 
     /// <summary>Among other words, shorter names are too often something else.</summary>
     private const int ShortestTown = 4;
@@ -20,7 +20,7 @@ internal static class PlaceRules
     public static PlaceMatch Apply(ImmutableArray<PlacePhrase> phrases) =>
         PostcodeWithTown(phrases) ?? PostcodeAfterStreet(phrases) ?? Names(phrases) ?? PostcodeAlone(phrases)
         ?? AmongWords(phrases, Certainty.Likely, IsTownOrItsHouse) ?? Area(phrases)
-        ?? AmongWords(phrases, Certainty.Possible, (term, _) => term is { Kind: TermKind.Name, Key.Length: >= ShortestVillage })
+        ?? AmongWords(phrases, Certainty.Possible, IsAnyPlace)
         ?? PlaceMatch.None;
 
     /// <summary>The one of the places that is nearest to another; null if it is farther away than people travel.</summary>
@@ -76,8 +76,10 @@ internal static class PlaceRules
 
         foreach (var area in terms.Where(it => it.Kind == TermKind.Area))
         {
+            // The list lacks many small namesakes, so the area says more than a small place outside it: "Å i Lofoten".
             var inside = List.InCountiesOf(area.Places, places);
-            (places, agrees) = inside.IsEmpty ? (places, false) : (inside, agrees);
+            agrees &= !inside.IsEmpty;
+            places = !inside.IsEmpty ? inside : List.IsTown(places[0]) ? places : [area.Places[0], .. places];
         }
 
         return postcode is not null && Near(places, postcode.Place) is { } there ? ([there], agrees) : (places, agrees && postcode is null);
@@ -127,6 +129,9 @@ internal static class PlaceRules
     private static bool IsTownOrItsHouse(PlaceTerm term, string? next) =>
         (next is not null && PlaceVocabulary.PublicHouses.Contains(next))
         || (term.Key.Length >= ShortestTown && !PlaceVocabulary.EverydayWords.Contains(term.Key) && List.IsTown(term.Places[0]));
+
+    private static bool IsAnyPlace(PlaceTerm term, string? next) =>
+        term is { Kind: TermKind.Name, Key.Length: >= ShortestVillage } || IsTownOrItsHouse(term, next);
 
     private static PlaceMatch? Area(ImmutableArray<PlacePhrase> phrases) =>
         phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == TermKind.Area) is { } area

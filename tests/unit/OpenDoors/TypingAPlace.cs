@@ -19,6 +19,7 @@ public class TypingAPlace
     [InlineData("Kárášjohka", "Ka\u0301ra\u0301s\u030cjohka", "kárásjohka", "Kárášjohka - Karasjok")]
     [InlineData("Guovdageaidnu", "Guovdageaidnu Kautokeino", "Guovdageainnu/Guovdageaidnu")]
     [InlineData("Kristiansand", "Kr.sand", "kristiansand sentrum")]
+    [InlineData("Ås", "Aas", "As")]
     [InlineData("Time", "time", "Time kommune", "bor i Time")]
     [InlineData("Våler, Innlandet", "Våler, Innlandet", "våler hedmark", "Våler i Innlandet", "2436 Våler", "Våler 2436")]
     [InlineData("Os, Vestland", "Os i Hordaland", "5200 Os")]
@@ -73,12 +74,14 @@ public class TypingAPlace
 
     [Theory]
     [InlineData("Elverum", "elvrum", "bor i Elvrum", "2406 Elvrum", "2400")]
-    [InlineData("Hamar", "2300", "3217 Hamar", "Hamar kulturhus", "selvmord Hamar", "selvmord, Hamar", "Hamar nå")]
-    [InlineData("Drammen", "3000", "Fjell, Drammen")]
+    [InlineData("Hamar", "2300", "3217 Hamar", "Hamar, Nordland", "Hamar kulturhus", "selvmord Hamar", "selvmord, Hamar", "Hamar nå")]
+    [InlineData("Drammen", "3000", "Fjell, Drammen", "Grønland Drammen")]
     [InlineData("Trondheim", "Trondh", "Berg, Trondheim")]
     [InlineData("Mo i Rana", "Mo i Ranna")]
     [InlineData("Tynset", "yoga tynset")]
     [InlineData("Ski", "gå på ski")]
+    [InlineData("Oslo", "Oslo 3")]
+    [InlineData("Svolvær", "Å i Lofoten")]
     public void says_that_a_guess_is_one(string name, params string[] texts) => Assert.All(texts, text =>
     {
         var sought = Whereabouts.Sought(text);
