@@ -28,7 +28,8 @@ internal static class PlaceNames
     {
         var phrases = PlaceText.Read(text, isPlaceAskedFor: true);
         var match = PlaceRules.Apply(phrases);
-        if (match.Certainty > Certainty.Possible || match.IsArea || phrases is [] or [.., { IsStreet: true }])
+        var isByPostcode = !match.Places.IsEmpty && phrases.Any(it => it.Postcode is not null);
+        if (match.Certainty > Certainty.Possible || match.IsArea || isByPostcode || phrases is [] or [.., { IsStreet: true }])
         {
             return match;
         }

@@ -100,9 +100,14 @@ internal static class PlaceRules
 
         var town = PlaceSpelling.PlainOf(PlaceSpelling.KeyOf(code.Place.Name));
         var typed = PlaceSpelling.PlainOf(phrase.Key);
-        return typed.Length == 0 ? AmongWords(phrases, Certainty.Likely, IsTownOrItsHouse) ?? new([code.Place], Certainty.Possible)
-            : NearSpellings.Between(typed, town) is not null || town.StartsWith(typed, StringComparison.Ordinal) ? new([code.Place], Certainty.Likely)
-            : null;
+        if (typed.Length > 0 && (NearSpellings.Between(typed, town) is not null || town.StartsWith(typed, StringComparison.Ordinal)))
+        {
+            return new([code.Place], Certainty.Likely);
+        }
+
+        // A single word with a capital may be a post town that has another name now.
+        return typed.Length == 0 || phrase.Terms is [{ IsCapital: true }]
+            ? AmongWords(phrases, Certainty.Likely, IsTownOrItsHouse) ?? new([code.Place], Certainty.Possible) : null;
     }
 
     /// <summary>The last name beside other words that counts, and is not that of a street or a room.</summary>

@@ -108,7 +108,7 @@ internal sealed class PlaceText
         else
         {
             var places = BeforeEnding(word);
-            Add(new(word, places.IsEmpty ? TermKind.Other : TermKind.Name, places, IsCapital: false));
+            Add(new(word, places.IsEmpty ? TermKind.Other : TermKind.Name, places, IsCapital: at > 0 && tokens[at].IsCapital));
         }
 
         return 1;

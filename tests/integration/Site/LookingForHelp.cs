@@ -41,6 +41,8 @@ public class LookingForHelp(RunningGateway gateway)
     [InlineData("/sok?q=Longyearbyen")]
     public async Task far_from_every_centre_telephone_and_video_come_before_the_doors(string address)
     {
+        await gateway.Operator.Put($"/v1/centres/{gateway.Name("hamar")}", new { kind = "local", name = "Huset", place = "Hamar" }, ("If-None-Match", "*"));
+
         var far = (await Page(address)).QuerySelector("main .far:has(~ .doors)")!;
         Assert.Contains("Det er langt til nærmeste senter", far.TextContent, StringComparison.Ordinal);
         Assert.Equal(["/tilbud?sted=Longyearbyen", "tel:116123"], far.QuerySelectorAll("a").Select(it => it.GetAttribute("href")));

@@ -74,13 +74,14 @@ public class TypingAPlace
 
     [Theory]
     [InlineData("Elverum", "elvrum", "bor i Elvrum", "2406 Elvrum", "2400")]
-    [InlineData("Hamar", "2300", "3217 Hamar", "Hamar, Nordland", "Hamar kulturhus", "selvmord Hamar", "selvmord, Hamar", "Hamar nå")]
+    [InlineData("Hamar", "2300", "bor i 2317", "3217 Hamar", "Hamar, Nordland", "Hamar kulturhus", "selvmord Hamar", "selvmord, Hamar", "Hamar nå")]
     [InlineData("Drammen", "3000", "Fjell, Drammen", "Grønland Drammen")]
     [InlineData("Trondheim", "Trondh", "Berg, Trondheim")]
     [InlineData("Mo i Rana", "Mo i Ranna")]
     [InlineData("Tynset", "yoga tynset")]
     [InlineData("Ski", "gå på ski")]
     [InlineData("Oslo", "Oslo 3")]
+    [InlineData("Veidnes", "9717 Veidnesklubben")]
     [InlineData("Svolvær", "Å i Lofoten")]
     public void says_that_a_guess_is_one(string name, params string[] texts) => Assert.All(texts, text =>
     {
