@@ -35,7 +35,7 @@ internal sealed class DoorQueries(IReadModel readModel, AgendaSourcesCopy copy) 
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
         Whereabouts.Sought(place) is { } sought
-            ? new(sought.Name, (await StreetAt(now, cancellation)).From(sought.Place), sought.Others, sought.IsGuess) : null;
+            ? sought.With((await StreetAt(now, cancellation)).From(sought.Place)) : null;
 
     public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
     {
