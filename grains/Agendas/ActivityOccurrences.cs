@@ -20,7 +20,7 @@ internal sealed class PlacedActivity
     public PlacedActivity(ActivityView view, IReadOnlyDictionary<OrganisationId, House> houses, OfferingView? offering)
     {
         var (line, owner) = (view.Profile.Place, houses.GetValueOrDefault(view.Owner));
-        var named = line is null ? null : Whereabouts.Of(null, line, owner?.Profile.Region) ?? Whereabouts.Of(line, null, owner?.Profile.Region);
+        var named = line is null ? null : Premises.Locate(owner, null, line);
         var isNamed = named is not null || (line is not null && Premises.HasStreet(line));
         var isOnSite = view.Format != ActivityFormat.Digital;
         View = view;

@@ -27,12 +27,11 @@ internal static class Agenda
             .TakeWhile(it => it.Starts < ends).Where(it => it.Ends > begins || it.Starts >= begins);
     }
 
-    /// <summary>Begins a day early, because a date can last past midnight.</summary>
+    /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
     private static IEnumerable<Occurrence> DatesOf(
         ImmutableArray<PlacedOffering> offerings, IReadOnlySet<(OfferingId, DateOnly)> standIns, Period period, DateOnly today)
     {
-        var last = offerings.Select(it => it.LastDay).DefaultIfEmpty().Max();
-        for (var day = period.First.AddDays(-1); day <= period.Last && day <= last; day = day.AddDays(1))
+        for (var day = period.First.AddDays(-1); day <= period.Last;)
         {
             List<Occurrence> dates = [];
             foreach (var offering in offerings)
@@ -47,6 +46,9 @@ internal static class Agenda
             {
                 yield return date;
             }
+
+            var next = day.AddDays(1);
+            day = dates.Count > 0 ? next : offerings.Min(it => it.PossibleFrom(next)) ?? DateOnly.MaxValue;
         }
     }
 

@@ -18,12 +18,10 @@ internal sealed class PlacedOffering
     {
         var (place, times) = (view.Facts.Place, view.Facts.Times);
         (View, House) = (view, house);
-        OnMap = place.Town is null ? null : Whereabouts.Of(place.Town, place.Address, house?.Profile.Region);
+        OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
         Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null);
         IsAtCentre = house is not null && Premises.Contain(house, place, OnMap);
         weekdays = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
-        LastDay = view.State != OfferingState.Published ? DateOnly.MinValue
-            : times.Exceptions.Select(it => it.Last).Append(times.Times.IsEmpty ? DateOnly.MinValue : times.Until ?? DateOnly.MaxValue).Max();
     }
 
     public OfferingView View { get; }
@@ -37,11 +35,18 @@ internal sealed class PlacedOffering
 
     public bool IsAtCentre { get; }
 
-    /// <summary>No date is later than this.</summary>
-    public DateOnly LastDay { get; }
-
     /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
-    public bool MayBeOn(DateOnly day) => day <= LastDay && ((weekdays & (1 << (int)day.DayOfWeek)) != 0 || !View.Facts.Times.Exceptions.IsEmpty);
+    public bool MayBeOn(DateOnly day) =>
+        View.State == OfferingState.Published && ((weekdays & (1 << (int)day.DayOfWeek)) != 0 || !View.Facts.Times.Exceptions.IsEmpty);
+
+    /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
+    public DateOnly? PossibleFrom(DateOnly day)
+    {
+        var times = View.Facts.Times;
+        DateOnly? season = times.Times.IsEmpty || times.Until < day ? null : times.From ?? day;
+        var first = times.Exceptions.Where(it => !it.Times.IsEmpty && it.Last >= day).Select(it => (DateOnly?)it.Date).Append(season).Min();
+        return View.State != OfferingState.Published ? null : first < day ? day : first;
+    }
 
     /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>
     public bool IsInDoubt(DateOnly today) => View.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);

@@ -11,6 +11,17 @@ internal static partial class Premises
     /// <summary>Two places that are closer than this, in kilometres, can have the same house: a town, its district, and the municipality around it.</summary>
     private const double SameTown = 15;
 
+    /// <summary>Where something of a centre is. Of several places with its name, it is in the one nearest to the centre.</summary>
+    public static Place? Locate(House? house, string? town, string? address)
+    {
+        if (house?.Place is not { } centre)
+        {
+            return Whereabouts.Of(town, address, house?.Profile.Region);
+        }
+
+        return address is null && town is not null && IsNamed(house, town) ? centre : Whereabouts.Candidates(town, address, null).MinBy(centre.DistanceTo);
+    }
+
     /// <summary>An offering is at the centre if it has the centre's address, or none and the centre's town.</summary>
     public static bool Contain(House house, OfferingPlace place, Place? onMap) => place switch
     {

@@ -9,9 +9,6 @@ namespace NetworkBackend.Agendas;
 /// <summary>Chooses from the agenda what a selection asks for. It changes no occurrence. Pure.</summary>
 internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection selection, DateTimeOffset now)
 {
-    /// <summary>Every time that returns has a date within so many days, so nobody looks further for the next one.</summary>
-    private const int DaysToNextDate = 400;
-
     private readonly SoughtPlace? place = selection.Place is { } typed ? Whereabouts.Sought(typed) : null;
     private readonly DateOnly today = Oslo.DayOf(now);
 
@@ -111,15 +108,10 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
     private IEnumerable<Occurrence> FirstOfEach(ImmutableArray<PlacedOffering> offerings, ImmutableArray<PlacedActivity> activities)
     {
         var standIns = activities.Where(it => it.Offering is not null).ToLookup(it => it.Offering!.Id);
-        var dates = offerings.Select(it => Agenda.Of([it], standIns[it.View.Id], sources.StandIns, UntilNextDate(it), now).FirstOrDefault(IsWanted));
-        var days = Agenda.Of([], activities, sources.StandIns, new(selection.From, selection.Until), now).Where(IsWanted).DistinctBy(it => it.Activity!.Id);
+        Period period = new(selection.From, selection.Until);
+        var dates = offerings.Select(it => Agenda.Of([it], standIns[it.View.Id], sources.StandIns, period, now).FirstOrDefault(IsWanted));
+        var days = Agenda.Of([], activities, sources.StandIns, period, now).Where(IsWanted).DistinctBy(it => it.Activity!.Id);
         return dates.OfType<Occurrence>().Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.Order);
-    }
-
-    private Period UntilNextDate(PlacedOffering offering)
-    {
-        var first = offering.View.Facts.Times.From is { } from && from > selection.From ? from : selection.From;
-        return new(selection.From, selection.Until.DayNumber - first.DayNumber > DaysToNextDate ? first.AddDays(DaysToNextDate) : selection.Until);
     }
 
     /// <summary>What has gone on for days comes after what starts today, or a few long courses would fill the glimpse.</summary>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Members;
-using NetworkBackend.OpenDoors.Places;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -13,9 +12,6 @@ namespace NetworkBackend.Offerings;
 /// <summary>Maps the events of an offering to state and read-model rows.</summary>
 internal sealed class OfferingDefinition : IAggregateDefinition<Offering, OfferingEvent>
 {
-    /// <summary>Coordinates are stored as whole numbers, in parts of a degree.</summary>
-    public const int PartsOfDegree = 10_000;
-
     public string Name => "offering";
 
     public char Prefix => 'v';
@@ -47,23 +43,20 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> it)
     {
         var (id, after) = (it.Id, it.After);
-        var place = after.Facts!.Place.Town is { } town ? PlaceNames.Find(town).FirstOrDefault() : null;
         return
         [
             Statement.Of($"""
-                INSERT INTO offering_row (id, version, owner, state, members_of, latitude, longitude, facts, counts, changed)
-                VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)}, {Stored(place?.Latitude)},
-                  {Stored(place?.Longitude)}, {JournalJson.Write(after.Facts)}, {JournalJson.Write(after.Counts)}, {after.Changed})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, latitude = excluded.latitude,
-                longitude = excluded.longitude, facts = excluded.facts, counts = excluded.counts, changed = excluded.changed
+                INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed)
+                VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)}, {JournalJson.Write(after.Facts)},
+                  {JournalJson.Write(after.Counts)}, {after.Changed})
+                ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
+                counts = excluded.counts, changed = excluded.changed
                 """),
             .. Change(it),
             .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),
             .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts.Times.ForgetsAt),
         ];
     }
-
-    public static long? Stored(double? degrees) => degrees is { } it ? (long)Math.Round(it * PartsOfDegree) : null;
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
     private static string MembersOf(Offering of) => of.MembersOf.IsEmpty ? "" : $",{string.Join(',', of.MembersOf.Select(it => it.Value))},";

@@ -11,8 +11,11 @@ internal static class OccurrenceWords
 {
     extension(Occurrence occurrence)
     {
+        /// <summary>What ends at midnight does not last into the next day.</summary>
+        public DateTimeOffset LastMoment => occurrence.Ends.AddTicks(-1);
+
         /// <summary>True for an activity that ends on a later day. A date of an offering that passes midnight is one evening.</summary>
-        public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.Local(occurrence.Ends)) > occurrence.Day;
+        public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.Local(occurrence.LastMoment)) > occurrence.Day;
     }
 
     extension(SiteWords words)

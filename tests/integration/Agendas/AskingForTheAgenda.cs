@@ -19,7 +19,7 @@ public class AskingForTheAgenda(RunningGateway gateway)
 
         var page = (await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn")).IsStatus(200);
 
-        Assert.Equal(("Hamar", true), (page.Text("place"), page.Json.GetProperty("guess").GetBoolean()));
+        Assert.Equal(("Hamar", true), (page.Text("place"), page.Json.GetProperty("guessed").GetBoolean()));
         var date = Assert.Single(page.Items);
         Assert.Equal(
             [$"{offering}-20991231", "Kaffistove", "ring-first", "eve", "Mange held stengt denne dagen.", "walk-in", offering],

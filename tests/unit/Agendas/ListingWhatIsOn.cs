@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Agendas.Planned;
 
@@ -58,6 +59,17 @@ public class ListingWhatIsOn
     {
         var later = Cafe.With(it => it with { From = new(2029, 1, 2) });
         Assert.Equal(new(2029, 1, 2), Assert.Single(Listed(AgendaSelection.Coming(Monday) with { IsFirstOfEach = true }, Centre, [later])).Day);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("Prøvegata 3")]
+    public void finds_an_offering_in_the_place_of_that_name_where_its_centre_is(string? address)
+    {
+        House north = new(Centre.Id, Centre.Profile with { Place = "Bø", Region = null, Contact = Centre.Profile.Contact! with { Address = "Prøvegata 1, 8469 Bø" } }, null);
+        var cafe = Cafe with { Facts = Cafe.Facts with { Place = new("Bø", null, address, []) } };
+        Assert.Single(Listed(new(Tuesday, Tuesday) { Place = "8469" }, north, [cafe]));
+        Assert.Empty(Listed(new(Tuesday, Tuesday) { Place = "3800" }, north, [cafe]));
     }
 
     [Fact]
