@@ -15,7 +15,25 @@ internal static class NearSpellings
     public static int? Between(string typed, string name)
     {
         var most = typed.Length < Shortest ? 0 : typed.Length < Long ? 1 : 2;
-        return Math.Abs(typed.Length - name.Length) <= most && Distance(typed, name) is var distance && distance <= most ? distance : null;
+        if (Math.Abs(typed.Length - name.Length) > most || MissingLetters(typed, name, most + 1) > most)
+        {
+            return null;
+        }
+
+        var distance = Distance(typed, name);
+        return distance <= most ? distance : null;
+    }
+
+    /// <summary>Counts the typed letters that the name lacks, up to a limit. It rules out most names quickly, in every search.</summary>
+    private static int MissingLetters(string typed, string name, int limit)
+    {
+        var missing = 0;
+        for (var at = 0; at < typed.Length && missing < limit; at++)
+        {
+            missing += name.Contains(typed[at], StringComparison.Ordinal) ? 0 : 1;
+        }
+
+        return missing;
     }
 
     /// <summary>The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).</summary>

@@ -35,10 +35,11 @@ internal static class PlaceNames
         }
 
         // All of it before its last part: "Mo i Ranna".
-        var resembling = Resembling(PlaceSpelling.KeyOf(text));
-        if (resembling.IsEmpty && match.Places.IsEmpty)
+        var (whole, last) = (PlaceSpelling.KeyOf(text), phrases[^1].Key);
+        var resembling = Resembling(whole);
+        if (resembling.IsEmpty && match.Places.IsEmpty && last != whole)
         {
-            resembling = Resembling(phrases[^1].Key);
+            resembling = Resembling(last);
         }
 
         return resembling.IsEmpty ? match : new(resembling, Certainty.Possible);
