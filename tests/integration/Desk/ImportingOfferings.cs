@@ -80,6 +80,52 @@ public class ImportingOfferings(RunningGateway gateway)
         Assert.Equal(["Kveldskafé"], await Titles(centre));
     }
 
+    [Fact]
+    public async Task shows_every_fact_and_what_is_left_out()
+    {
+        using var writer = await Read(await gateway.Centre(), """
+            Navn;Når;Kommune;Pris;For hvem;Status
+            Natt;fredag 22-02 fra 8.1.2100 til 26.3.2100;Elverum;1.200;pårørende
+            ~~Kor~~;tirsdag 18-20;Elverum
+            Tur;onsdag 12-14;Elverum;;;Avlyst
+            """);
+
+        string[] shown =
+        [
+            "Hver fredag 22–2 neste dag", "Fra fredag 8. januar 2100 til og med fredag 26. mars 2100", "Adressen får folk når de tar kontakt", "1 200 kr",
+            "Pårørende", "Overstrøket tekst blir ikke tatt med. Den står i rad 3.", "Rad 4 · Blir ikke tatt med", "Publiser 1 tilbud",
+        ];
+        Assert.All(shown, it => Assert.Contains(it, writer.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task asks_which_place_of_a_name_and_keeps_its_county()
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, "Navn;Når;Kommune\nKafé;tirsdag 11-13;Våler");
+        Assert.Contains("«Våler, Innlandet»", writer.Text, StringComparison.Ordinal);
+
+        await writer.Press("Les på nytt", ("by-2", "våler, innlandet"));
+        await writer.Press("Publiser 1 tilbud");
+
+        var stored = (await gateway.Public.Get($"/v1/offerings?centre={centre}")).Json.GetProperty("items")[0];
+        Assert.Equal("Våler, Innlandet", stored.GetProperty("town").GetString());
+    }
+
+    [Theory]
+    [InlineData("liste", "Navn;Når;Sted\nKor;mandag 18-20;Hamar"), InlineData("nar-4", "mandag i partallsuker 10-14 fra 1.6.2100")]
+    public async Task shows_a_new_text_or_a_new_assumption_before_it_publishes(string field, string value)
+    {
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, List);
+
+        await writer.Press("Publiser 1 tilbud", (field, value));
+        Assert.Empty(await Titles(centre));
+        await writer.Press("Publiser 1 tilbud");
+
+        Assert.Single(await Titles(centre));
+    }
+
     [Theory]
     [InlineData("", "Velg en fil, eller lim inn en tabell.")]
     [InlineData("Kafé\tmandag", "Vi fant ikke overskriftene.")]

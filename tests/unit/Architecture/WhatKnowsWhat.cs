@@ -41,6 +41,11 @@ public class WhatKnowsWhat
     public void contracts_know_nothing_of_who_keeps_them() => Assert.Empty(References(contracts).Intersect([Silo, Api, Grains]));
 
     [Fact]
+    public void the_reader_of_lists_knows_only_contracts() => Assert.Equal(
+        [contracts.GetName().Name],
+        References(typeof(NetworkBackend.Lists.Rows.ImportedRow).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
+
+    [Fact]
     public void the_silo_does_not_know_the_gateway() => Assert.DoesNotContain(Api, References(silo));
 
     /// <summary>Every other folder of grains/ is a concept.</summary>
@@ -108,7 +113,7 @@ public class WhatKnowsWhat
         var wrong =
             from place in new[] { ("grains.interfaces", "NetworkBackend"), ("html", "NetworkBackend.Html"), ("web", "NetworkBackend.Web"),
                 ("grains", "NetworkBackend"), ("silo", Silo), ("api", Api), ("tests/shared", Tests), ("tests/unit", Tests), ("tests/integration", Tests),
-                ("tests/system", Tests) }
+                ("tests/system", Tests), ("lists", "NetworkBackend.Lists") }
             let root = Path.Combine(Repository.Root, place.Item1)
             from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
             let path = Path.GetRelativePath(root, file)

@@ -16,8 +16,8 @@ internal static class ImportHelp
                     "Velg en fil fra Excel eller Word, eller lim inn tabellen. Den kan ha 500 rader.",
                     "Vel ei fil frå Excel eller Word, eller lim inn tabellen. Ho kan ha 500 rader."],
                 words[
-                    $"Trykk på **{words.ReadTheList}**. Rett det som ikke stemmer, før du lagrer.",
-                    $"Trykk på **{words.ReadTheList}**. Rett det som ikkje stemmer, før du lagrar."],
+                    $"Trykk på **{words.ReadTheList}**. Det som er skjult eller overstrøket, blir ikke tatt med. Rett det som ikke stemmer, før du lagrer.",
+                    $"Trykk på **{words.ReadTheList}**. Det som er skjult eller overstroke, blir ikkje teke med. Rett det som ikkje stemmer, før du lagrar."],
                 words[
                     $"**{words.SaveAllAsDrafts}** lar dere se over alt før noen andre ser det.",
                     $"**{words.SaveAllAsDrafts}** lèt dykk sjå over alt før nokon andre ser det."]),

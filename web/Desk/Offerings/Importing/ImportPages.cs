@@ -1,28 +1,16 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Lists;
+using NetworkBackend.Lists.Files;
+using NetworkBackend.Lists.Rows;
+using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
-
-/// <summary>A list of offerings at the desk.</summary>
-/// <param name="Text">The list as text; empty before there is one.</param>
-/// <param name="Rows">What was read.</param>
-public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
-{
-    public static ImportedList None { get; } = new("", []);
-
-    /// <summary>What was not read, and why.</summary>
-    public ImmutableArray<string> Notes { get; init; } = [];
-
-    /// <summary>A short digest of the text. Corrections belong to this text only.</summary>
-    public string Digest => RenderedForms.Digest([Text]);
-}
 
 /// <summary>
 /// Makes offerings of the list that a centre has in Excel or Word. The list travels with the form; nothing is stored before somebody says so.
@@ -36,7 +24,6 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     public const string Draft = "utkast";
 
     private const int MostStored = 1000;
-    private const int MostTowns = 40;
     private const int AtOnce = 8;
 
     public static DeskMenuEntry Menu { get; } = new(10, "/tilbud/liste", at => at.Words.FromAList)
@@ -69,12 +56,18 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await Page(it.At.With(it.At.Words.NothingToSave), list);
         }
 
+        if (it.Has("lest") && !list.WasShown(it.Text("lest"), it.Text("vist")))
+        {
+            return await Page(it.At.With(it.At.Words.LookOnceMore), list);
+        }
+
         Dictionary<int, ImportedRow> saved = [];
         foreach (var some in ready.Chunk(AtOnce))
         {
-            foreach (var row in await Task.WhenAll(some.Select(row => Create(it, row, button == Publish, cancellation))))
+            foreach (var (row, refusal) in await Task.WhenAll(some.Select(row => Create(it, row, button == Publish, cancellation))))
             {
                 saved[row.Number] = row;
+                list = refusal is null ? list : list with { Refusals = list.Refusals.Add(row.Number, refusal) };
             }
         }
 
@@ -84,12 +77,12 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
     }
 
-    private async Task<ImportedRow> Create(DeskRequest it, ImportedRow row, bool isPublic, CancellationToken cancellation)
+    private async Task<(ImportedRow Row, string? Refusal)> Create(DeskRequest it, ImportedRow row, bool isPublic, CancellationToken cancellation)
     {
         var step = string.Create(CultureInfo.InvariantCulture, $":{row.Number}");
         var made = await grains.Offering(it.Made<OfferingId>("off", step)).Create(it.Command(step), it.Organisation, row.Facts!, isPublic, cancellation);
-        return made.Succeeded ? row with { State = isPublic ? ImportedState.Published : ImportedState.Drafted, Note = null }
-            : row with { State = ImportedState.Asked, Note = it.At.Words.RefusalOf(made.Refusal) };
+        return made.Succeeded ? (row with { State = isPublic ? ImportedState.Published : ImportedState.Drafted }, null)
+            : (row with { State = ImportedState.Asked }, it.At.Words.RefusalOf(made.Refusal));
     }
 
     /// <summary>Reads the file, or the text with its corrections.</summary>
@@ -109,86 +102,48 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
 
         var text = (file?.Text ?? it.Text("liste", ListFiles.Largest)).ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal).Trim('\uFEFF');
         var table = ListedTable.In(text);
-        if (table is null or { Rows.Length: 0 or > ListedTable.MostRows })
+        var lack = table switch
         {
-            return (ImportedList.None with { Text = text }, text.Trim().Length == 0 ? words.NoListYet : table is null ? words.NoHeadings
-                : table.Rows.IsEmpty ? words.NoRowsBelow : words.TooManyRows);
-        }
-
-        var list = new ImportedList(text, []) with
-        {
-            Notes =
-            [
-                .. table.Unused.ToArray() is { Length: > 0 } unused ? new[] { words.UnusedColumns(unused) } : [],
-                .. file is { Name: { } name, Others.IsEmpty: false } ? new[] { words.SheetRead(name, file.Others) } : [],
-            ],
+            _ when string.IsNullOrWhiteSpace(text) => words.NoListYet,
+            null => words.NoHeadings,
+            { IsTooLong: true } => words.Of(ListFileError.TooManyRows),
+            { Rows.IsEmpty: true } => string.Join(' ', words.NotesOn(table, file).Prepend(words.NoRowsBelow)),
+            _ => null,
         };
-        return (list with { Rows = await Rows(it, list, table, cancellation) }, null);
+        var list = ImportedList.None with { Text = text };
+        return lack is not null ? (list, lack) : await Rows(it, list with { Notes = [.. words.NotesOn(table!, file)] }, table!, cancellation);
     }
 
-    private async Task<ImmutableArray<ImportedRow>> Rows(DeskRequest it, ImportedList list, ListedTable table, CancellationToken cancellation)
+    private async Task<(ImportedList List, string? Error)> Rows(DeskRequest it, ImportedList list, ListedTable table, CancellationToken cancellation)
     {
         // Corrections are by row number: those of another text would go to other rows.
         var isSame = !it.Has("lest") || it.Text("lest") == list.Digest;
-        string? Corrected(int number, string field) =>
-            string.Create(CultureInfo.InvariantCulture, $"{field}-{number}") is var name && isSame && it.Has(name) ? it.Line(name, 1000) : null;
-
         var today = DateOnly.FromDateTime(NorwegianDates.Local(it.At.Site.Now));
-        RowReader reader = new(
-            it.At.Words, (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile, it.At.WrittenLanguage, today,
-            it.Choice("komme", OfferingAccess.ContactFirst), await Towns(table, number => Corrected(number, "sted"), today, cancellation));
-        var stored = (await grains.OfferingQueries.List(it.By, it.Organisation, null, MostStored, cancellation))
-            .Where(one => one.State != OfferingState.Ended).SelectMany(one => one.Facts.Texts.Select(text => (Name: Folded(text.Title), one.Facts.Times)))
-            .ToLookup(one => one.Name, one => TimesOf(one.Times));
-        HashSet<(string, string)> seen = [];
-        var rows = ImmutableArray.CreateBuilder<ImportedRow>();
-        string? day = null;
-        foreach (var row in table.Rows)
+        RowReader reader = new(table, it.At.WrittenLanguage, today, it.Choice("komme", OfferingAccess.ContactFirst));
+        var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
+        if (await ListedTowns.Find(grains, it, rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)), cancellation) is not { } towns)
         {
-            if (reader.DayAbove(row) is { } above)
-            {
-                day = above;
-                continue;
-            }
-
-            var read = reader.Read(table, row, day, field => Corrected(row.Number, field));
-            var times = read.Facts is { } facts ? TimesOf(facts.Times) : "";
-            var same = stored[Folded(read.Title)];
-            rows.Add(isSame && it.Form["uten"].Contains(row.Number.ToString(CultureInfo.InvariantCulture)) ? read with { State = ImportedState.LeftOut }
-                : read.Facts is null ? read
-                : same.Contains(times) || !seen.Add((Folded(read.Title), times)) ? read with { State = ImportedState.Stored }
-                : same.Any() ? read with { Note = it.At.Words.HasOtherTimes } : read);
+            return (list, it.At.Words.TooManyPlaces);
         }
 
-        return rows.ToImmutable();
+        // What the list calls off is left out until somebody who has seen the preview takes it in.
+        var ticked = isSame ? it.Form["uten"] : default;
+        bool IsLeftOut(ImportedRow row) => ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
+            || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
+
+        RowPlaces places = new((await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile, towns);
+        var read = rows.Select(one => reader.Read(one.Row, one.Fields, places)).Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row);
+        var stored = (await grains.OfferingQueries.List(it.By, it.Organisation, null, MostStored, cancellation)).Where(one => one.State != OfferingState.Ended);
+        return (list with { Rows = RepeatedRows.Marked(read, stored.Select(one => one.Facts), today) }, null);
     }
 
-    /// <summary>The towns that the list names.</summary>
-    private async Task<Dictionary<string, string?>> Towns(
-        ListedTable table, Func<int, string?> corrected, DateOnly today, CancellationToken cancellation)
+    private static RowFields Corrected(DeskRequest it, int number, RowFields listed)
     {
-        Dictionary<string, string?> towns = new(StringComparer.OrdinalIgnoreCase);
-        var named = table.Rows.SelectMany(row => table.Texts(row, ListColumn.Town).Concat(
-            new[] { ListColumn.Place, ListColumn.Address }.SelectMany(it => table.Texts(row, it)).Append(corrected(row.Number) ?? "")
-                .SelectMany(RowReader.TownsIn)));
-        foreach (var name in named.Distinct(StringComparer.OrdinalIgnoreCase).Take(MostTowns))
-        {
-            // The search also guesses: "Kafeen" is no town.
-            var found = (await grains.OfferingQueries.Days(name, today, today, cancellation)).Place;
-            towns[name] = string.Equals(found, name, StringComparison.OrdinalIgnoreCase) ? found : null;
-        }
-
-        return towns;
+        string Of(string field, string value) => it.Has(ImportedList.NameOf(field, number)) ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest) : value;
+        return new(
+            Of("navn", listed.Title), Of("nar", listed.When), Of("sted", listed.Place), Of("by", listed.Town), Of("pris", listed.Price),
+            it.Choice(ImportedList.NameOf("slag", number), listed.Kind));
     }
-
-    private static string Folded(string title) =>
-        string.Join(' ', title.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-
-    /// <summary>Days and times in one form, because the same week can be written in several.</summary>
-    private static string TimesOf(WeeklyTimes times) => string.Join(';', times.Times
-        .SelectMany(it => it.Days.Select(
-            day => string.Create(CultureInfo.InvariantCulture, $"{(int)day} {it.Starts:HHmm}-{it.Ends:HHmm} {it.Every} {it.OfMonth}")))
-        .Distinct().Order(StringComparer.Ordinal));
 
     private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation) => it.Text("knapp") != Publish ? null : PublicForm.Of(
         [], (await Read(it, cancellation)).List.Rows.Where(row => row.State == ImportedState.Ready).Select(row => string.Join("\n\n", new[]

@@ -1,3 +1,6 @@
+using System.Globalization;
+using NetworkBackend.Lists.Files;
+using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
@@ -9,6 +12,9 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 /// <summary>The texts about lists of offerings.</summary>
 internal static class ImportWords
 {
+    /// <summary>In megabytes.</summary>
+    private const int Unpacked = OfficePackage.LargestUnpacked / 1_000_000;
+
     extension(DeskWords words)
     {
         public string FromAList => words["Tilbud fra en liste", "Tilbod frå ei liste"];
@@ -44,10 +50,22 @@ internal static class ImportWords
         public string RowIsPublished => words["Publisert", "Publisert"];
         public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast"];
         public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med"];
-        public string HasOtherTimes => words["Dere har et tilbud med samme navn og andre tider.", "De har eit tilbod med same namn og andre tider."];
         public string TimesOnRequest => words["Folk avtaler når det passer", "Folk avtalar når det passar"];
-        public string NoNameInRow => words["Navnet mangler.", "Namnet manglar."];
-        public string BrokenCharacter => words["Et tegn er ødelagt i filen. Skriv det riktig.", "Eit teikn er øydelagt i fila. Skriv det rett."];
+        public string RowPrice => words["Pris", "Pris"];
+        public string RowAddress => words["Adresse", "Adresse"];
+        public string RowPeriod => words["Periode", "Periode"];
+        public string RowAccess => words["Slik kommer folk", "Slik kjem folk"];
+        public string RowForWhom => words["For hvem", "For kven"];
+        public string RowAbout => words["Beskrivelse", "Beskriving"];
+        public string NotOnHolidays => words[
+            "Tilbudene står ikke på nettsiden på helligdager. Det kan dere endre for hvert tilbud etterpå.",
+            "Tilboda står ikkje på nettsida på heilagdagar. Det kan de endre for kvart tilbod etterpå."];
+        public string LookOnceMore => words[
+            "Vi har lest endringene, men ikke lagret noe ennå. Se over radene, og trykk på knappen en gang til.",
+            "Vi har lese endringane, men ikkje lagra noko enno. Sjå over radene, og trykk på knappen ein gong til."];
+        public string MarksInText => words[
+            $"{CellMarks.Struck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
+            $"{CellMarks.Struck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre."];
         public string NothingToSave => words[
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først."];
@@ -56,8 +74,9 @@ internal static class ImportWords
             "Vi fant ikke overskriftene. En rad øverst må si hva som står under, for eksempel Navn, Dag, Tid og Sted.",
             "Vi fann ikkje overskriftene. Ei rad øvst må seie kva som står under, til dømes Namn, Dag, Tid og Stad."];
         public string NoRowsBelow => words["Det står ingenting under overskriftene.", "Det står ingenting under overskriftene."];
-        public string TooManyRows => words[
-            $"Listen har mer enn {ListedTable.MostRows} rader. Del den i flere.", $"Lista har meir enn {ListedTable.MostRows} rader. Del ho i fleire."];
+        public string TooManyPlaces => words[
+            $"Listen har mer enn {ListedTowns.Most} ord som kan være stedsnavn. Del den i flere, eller skriv byen i kolonnen By.",
+            $"Lista har meir enn {ListedTowns.Most} ord som kan vere stadnamn. Del ho i fleire, eller skriv byen i kolonnen By."];
 
         public string Row(string name) => words[$"Rad {name}", $"Rad {name}"];
 
@@ -77,22 +96,23 @@ internal static class ImportWords
                 $"{number} tilbud er publisert.",
                 $"{number} tilbod er publiserte."] : words[$"{number} tilbud er lagret som utkast.", $"{number} tilbod er lagra som utkast."];
 
-        public string UnusedColumns(IEnumerable<string> headings) =>
-            words["Disse kolonnene blir ikke brukt: ", "Desse kolonnane blir ikkje brukte: "] + string.Join(", ", headings) + ".";
-
-        public string SheetRead(string name, IEnumerable<string> others) =>
-            words[$"Vi leste «{name}». Ikke lest: ", $"Vi las «{name}». Ikkje lese: "] + string.Join(", ", others) + ".";
-
-        public string NoTownInRow => words["Hvor er det? Skriv for eksempel «Storgata 5, Hamar».", "Kvar er det? Skriv til dømes «Storgata 5, Hamar»."];
-
-        public string NoSuchTown(string town) =>
-            words[
-                $"Vi kjenner ikke stedet «{town}». Skriv en by eller kommune i Norge.",
-                $"Vi kjenner ikkje staden «{town}». Skriv ein by eller kommune i Noreg."];
-
         public string Of(ListFileError error) => error switch
         {
             ListFileError.TooLarge => words["Filen er for stor. Den kan være på 2 MB.", "Fila er for stor. Ho kan vere på 2 MB."],
+            ListFileError.TooLargeUnpacked => words[
+                $"Filen har mer enn {Unpacked} MB innhold når den er pakket ut, kanskje mange tomme rader. Kopier tabellen, og lim den inn her.",
+                $"Fila har meir enn {Unpacked} MB innhald når ho er pakka ut, kanskje mange tomme rader. Kopier tabellen, og lim han inn her."],
+            ListFileError.TooManyTables => words[
+                $"Filen har mer enn {ListFiles.MostTables} ark eller tabeller. Kopier den tabellen dere vil ha, og lim den inn her.",
+                $"Fila har meir enn {ListFiles.MostTables} ark eller tabellar. Kopier den tabellen de vil ha, og lim han inn her."],
+            ListFileError.TooManyRows => words[
+                $"Listen har mer enn {ListedTable.MostRows} rader. Del den i flere.", $"Lista har meir enn {ListedTable.MostRows} rader. Del ho i fleire."],
+            ListFileError.TooManyColumns => words[
+                $"Listen har tekst til høyre for kolonne nummer {SeenTable.MostColumns}. Ta den bort, eller lim inn bare tabellen her.",
+                $"Lista har tekst til høgre for kolonne nummer {SeenTable.MostColumns}. Ta han bort, eller lim inn berre tabellen her."],
+            ListFileError.TooMuchText => words[
+                $"Listen har mer enn {SeenTable.MostCharacters / 1000} 000 tegn. Del den i flere.",
+                $"Lista har meir enn {SeenTable.MostCharacters / 1000} 000 teikn. Del ho i fleire."],
             ListFileError.OldOrLocked => words[
                 "Filen har et passord eller et gammelt format. Lagre den som .xlsx eller .docx uten passord, og prøv igjen.",
                 "Fila har eit passord eller eit gammalt format. Lagre ho som .xlsx eller .docx utan passord, og prøv igjen."],
@@ -104,44 +124,13 @@ internal static class ImportWords
                 "Vi kan ikkje lese denne typen fil. Lagre ho som .xlsx, .docx eller .csv, eller lim inn tabellen."],
         };
 
-        /// <summary>Asks what a time means.</summary>
-        public string Of(WhenInWords asked)
+        /// <summary>Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.</summary>
+        public string? PeriodRead(WeeklyTimes times, SiteWords site)
         {
-            string[] about = asked.About.Split('|');
-            return asked.Question switch
-            {
-                WhenQuestion.NoDay => words["Hvilken dag? Skriv for eksempel «mandag 18–20».", "Kva dag? Skriv til dømes «måndag 18–20»."],
-                WhenQuestion.NoTime => words["Når på dagen? Skriv for eksempel «mandag 18–20».", "Når på dagen? Skriv til dømes «måndag 18–20»."],
-                WhenQuestion.NoEnd => words[
-                    $"Når slutter det? Skriv begge tidene, ikke bare «{about[0]}».",
-                    $"Når sluttar det? Skriv begge tidene, ikkje berre «{about[0]}»."],
-                WhenQuestion.MorningOrEvening => words[
-                    $"Er «{about[0]}» om morgenen eller kvelden? Skriv for eksempel «{about[^1]}».",
-                    $"Er «{about[0]}» om morgonen eller kvelden? Skriv til dømes «{about[^1]}»."],
-                WhenQuestion.PastMidnight => words[
-                    "Det må slutte før midnatt. Skriv for eksempel «20–23.59».",
-                    "Det må slutte før midnatt. Skriv til dømes «20–23.59»."],
-                WhenQuestion.WhichTimes => words[
-                    "Hvilke tider hører til hvilken dag? Skriv for eksempel «mandag 10–12, torsdag 18–20».",
-                    "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20»."],
-                WhenQuestion.OneDate => words[
-                    $"«{about[0]}» er én dato. Skriv ukedagen hvis det er hver uke. Ellers er det en aktivitet.",
-                    $"«{about[0]}» er éin dato. Skriv vekedagen om det er kvar veke. Elles er det ein aktivitet."],
-                WhenQuestion.TimeAsDate => words[
-                    $"Excel har gjort tiden om til en dato. Skal det stå «{about[0]}»?", $"Excel har gjort tida om til ein dato. Skal det stå «{about[0]}»?"],
-                WhenQuestion.FirstWeek => words[
-                    $"Når er neste gang? Skriv «fra {about[0]}» eller «fra {about[^1]}» til slutt.",
-                    $"Når er neste gong? Skriv «frå {about[0]}» eller «frå {about[^1]}» til slutt."],
-                WhenQuestion.OfMonth => words[
-                    "Er det i hver måned? Skriv for eksempel «første mandag i måneden 18–20».",
-                    "Er det i kvar månad? Skriv til dømes «første måndag i månaden 18–20»."],
-                WhenQuestion.OtherRhythm => words[
-                    $"Vi kan ikke lagre «{about[0]}». Skriv hver uke, annenhver uke eller hvilken uke i måneden.",
-                    $"Vi kan ikkje lagre «{about[0]}». Skriv kvar veke, annakvar veke eller kva veke i månaden."],
-                _ => words[
-                    $"Vi forstår ikke «{about[0]}». Skriv for eksempel «mandag og torsdag 18–20».",
-                    $"Vi forstår ikkje «{about[0]}». Skriv til dømes «måndag og torsdag 18–20»."],
-            };
+            string Day(DateOnly day) =>
+                string.Create(CultureInfo.InvariantCulture, $"{site.Of(day.DayOfWeek)} {NorwegianDates.DayAlone(day.ToDateTime(default))} {day.Year}");
+            var (first, last) = (times.From is { } from ? $"{words["fra", "frå"]} {Day(from)}" : "", times.Until is { } until ? $"til og med {Day(until)}" : "");
+            return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capital(period) : null;
         }
 
         public string KindRead(OfferingKind kind) => kind switch
@@ -179,7 +168,13 @@ internal static class ImportWords
                         _ => "siste",
                     }} {named} {words["i måneden", "i månaden"]}",
                 };
-                return $"{often} {Clock(it.Starts)}–{Clock(it.Ends)}";
+                return it switch
+                {
+                    _ when it.Ends > it.Starts => $"{often} {Clock(it.Starts)}–{Clock(it.Ends)}",
+                    _ when it.Ends != TimeOnly.MinValue => $"{often} {Clock(it.Starts)}–{Clock(it.Ends)} neste dag",
+                    _ when it.Starts == it.Ends => $"{often} {words["hele døgnet", "heile døgnet"]}",
+                    _ => $"{often} {Clock(it.Starts)}–24",
+                };
             })));
     }
 

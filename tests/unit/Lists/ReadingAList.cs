@@ -1,11 +1,8 @@
 using System.Text;
-using DocumentFormat.OpenXml;
-using DocumentFormat.OpenXml.Packaging;
-using DocumentFormat.OpenXml.Spreadsheet;
-using NetworkBackend.Web.Desk.Offerings.Importing;
-using W = DocumentFormat.OpenXml.Wordprocessing;
+using NetworkBackend.Lists.Files;
+using NetworkBackend.Lists.Tables;
 
-namespace NetworkBackend.Tests.Offerings;
+namespace NetworkBackend.Tests.Lists;
 
 /// <summary>A centre has its week in a file, as its programs save it.</summary>
 public class ReadingAList
@@ -64,7 +61,7 @@ public class ReadingAList
     public void joins_the_days_of_a_plan_and_separates_the_things_in_a_cell()
     {
         var rows = ListedTable.In("Mandag;Tirsdag;Onsdag\n10–12 Kafé 12–14 Tur;10–12 Kafé;Kafé")!.Rows;
-        Assert.Equal(["Kafé/Mandag, Tirsdag 10–12", "Tur/Mandag 12–14", "Kafé/Onsdag"], rows.Select(it => string.Join('/', it.Cells)));
+        Assert.Equal(["Kafé/Mandag, Tirsdag 10–12", "Tur/Mandag 12–14", "Kafé/Onsdag"], rows.Select(it => string.Join('/', it.Texts)));
         Assert.Equal(["2, mandag", "2, mandag", "2, onsdag"], rows.Select(it => it.Name));
         Assert.Equal(3, rows.Select(it => it.Number).Distinct().Count());
     }
@@ -72,60 +69,12 @@ public class ReadingAList
     [Fact]
     public void needs_headings() => Assert.Null(ListedTable.In("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
 
-    [Fact]
-    public void reads_excel_with_its_times_and_merged_days()
-    {
-        var text = ListFiles.Read(Workbook()).File!.Text;
-
-        Assert.Equal(["Kafé/mandag 10:00–14:30/Storgata 5", "Tur/mandag 12:00–14:00/"], Rows(ListedTable.In(text), ListColumn.Starts, ListColumn.Ends));
-    }
-
-    [Fact]
-    public void reads_a_table_in_word()
-    {
-        using MemoryStream file = new();
-        using (var document = WordprocessingDocument.Create(file, WordprocessingDocumentType.Document))
-        {
-            W.TableRow Row(params string[] cells) => new(cells.Select(it => new W.TableCell(new W.Paragraph(new W.Run(new W.Text(it))))));
-            document.AddMainDocumentPart().Document = new(new W.Body(
-                new W.Paragraph(new W.Run(new W.Text("Hei"))),
-                new W.Table(Row("Navn", "Dag", "Tid", "Sted"), Row("Kafé", "mandag", "10–14", "Storgata 5"))));
-        }
-
-        Assert.Equal(["Kafé/mandag 10–14/Storgata 5"], Rows(ListedTable.In(ListFiles.Read(file.ToArray()).File!.Text)));
-    }
-
     [Theory]
     [InlineData("D0CF11E0A1B11AE1", "OldOrLocked"), InlineData("255044462D312E37", "OtherFormat"), InlineData("89504E470D0A1A0A0000000D", "OtherFormat")]
-    [InlineData("504B0304140000000000", "NoTable")]
+    [InlineData("504B0304140000000000", "NoTable"), InlineData("3C7461626C653E3C2F7461626C653E", "OtherFormat")]
     public void says_why_a_file_cannot_be_read(string bytes, string error) =>
         Assert.Equal(error, ListFiles.Read(Convert.FromHexString(bytes)).Error?.ToString());
 
-    private static IEnumerable<string> Rows(ListedTable? table, params ListColumn[] span) => table!.Rows.Select(it => string.Join(
-        '/', string.Join(' ', table.Texts(it, ListColumn.Title)),
-        string.Join(' ', table.Texts(it, ListColumn.When).Concat(span.Length == 0 ? [] : [string.Join('–', span.SelectMany(one => table.Texts(it, one)))])),
-        string.Join(' ', table.Texts(it, ListColumn.Place))));
-
-    /// <summary>"Mandag" stands beside two rows, and the times are numbers with a format.</summary>
-    private static byte[] Workbook()
-    {
-        using MemoryStream file = new();
-        using (var document = SpreadsheetDocument.Create(file, SpreadsheetDocumentType.Workbook))
-        {
-            var book = document.AddWorkbookPart();
-            book.AddNewPart<WorkbookStylesPart>("styles").Stylesheet = new(new CellFormats(new CellFormat(), new CellFormat { NumberFormatId = 20 }));
-            Cell Text(string at, string text) => new() { CellReference = at, DataType = CellValues.InlineString, InlineString = new(new Text(text)) };
-            Cell Time(string at, string value) => new() { CellReference = at, StyleIndex = 1, CellValue = new(value) };
-            book.AddNewPart<WorksheetPart>("sheet").Worksheet = new(
-                new SheetData(
-                    new Row(Text("A1", "Dag"), Text("B1", "Navn"), Text("C1", "Fra"), Text("D1", "Til"), Text("E1", "Sted")) { RowIndex = 1 },
-                    new Row(Text("A2", "mandag"), Text("B2", "Kafé"), Time("C2", "0.41666666666666669"), Time("D2", "0.60416666666666663"),
-                        Text("E2", "Storgata 5")) { RowIndex = 2 },
-                    new Row(Text("B3", "Tur"), Time("C3", "0.5"), Time("D3", "0.58333333333333337")) { RowIndex = 3 }),
-                new MergeCells(new MergeCell { Reference = "A2:A3" }));
-            book.Workbook = new(new Sheets(new Sheet { Id = "sheet", SheetId = 1, Name = "Uke" }));
-        }
-
-        return file.ToArray();
-    }
+    private static IEnumerable<string> Rows(ListedTable? table) => table!.Rows.Select(it => string.Join(
+        '/', new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about => string.Join(' ', table.Texts(it, about)))));
 }

@@ -1,0 +1,110 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml;
+using NetworkBackend.Lists.Tables;
+
+namespace NetworkBackend.Lists.Files.Excel;
+
+/// <summary>A text in a workbook.</summary>
+/// <param name="Plain">How it reads in a cell whose font is not struck out.</param>
+/// <param name="InStruckCell">How it reads in one whose font is; null if all of it is then struck out. Parts of a text can have fonts of their own.</param>
+internal readonly record struct ExcelText(string Plain, string? InStruckCell = null);
+
+/// <summary>Says what a cell shows.</summary>
+internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles styles, bool isFrom1904)
+{
+    /// <summary>The days between the two ways of Excel to count dates.</summary>
+    private const int DaysUntil1904 = 1462;
+
+    /// <summary>Excel allows no longer text in a cell.</summary>
+    private const int Longest = 32_767;
+
+    /// <summary>In all cells together, hidden ones too. Any number of cells can show one long text.</summary>
+    private const int MostCharacters = OfficePackage.LargestUnpacked;
+
+    private long characters;
+
+    public static List<ExcelText> SharedTexts(XmlReader? part)
+    {
+        using var xml = part;
+        return xml is null ? [] : [.. xml.Children("si").Select(_ => TextOf(xml))];
+    }
+
+    /// <summary>Reads the cell that the reader stands on.</summary>
+    /// <param name="xml">The reader.</param>
+    /// <param name="hasOtherColours">True if white letters may have a background that the cell's format does not say.</param>
+    public (string Text, bool IsInvisible) Read(XmlReader xml, bool hasOtherColours)
+    {
+        var (type, style) = (xml.Attribute("t"), styles.Of(xml.Number("s") ?? 0));
+        var (value, inline, hasFormula) = (default(string), default(ExcelText?), false);
+        foreach (var element in xml.Children())
+        {
+            hasFormula |= element == "f";
+            value = element == "v" ? xml.Text() : value;
+            inline = element == "is" ? TextOf(xml) : inline;
+        }
+
+        // Programs other than spreadsheets save formulas without their results.
+        var isUncomputed = hasFormula && (value is null || (value.Length == 0 && type != "str"));
+        var text = inline ?? (isUncomputed ? new(CellMarks.Uncomputed) : Shown(type, value ?? "", style.Numbers));
+        if ((characters += text.Plain.Length) > MostCharacters)
+        {
+            throw new ListFileException(ListFileError.TooLargeUnpacked);
+        }
+
+        return (style.IsStruck ? text.InStruckCell ?? CellMarks.Struck(text.Plain) : text.Plain,
+            style.Numbers.ShowsNothing || (style.IsWhiteOnWhite && !hasOtherColours));
+    }
+
+    private ExcelText Shown(string? type, string value, ExcelFormat format) => type switch
+    {
+        _ when value.Length == 0 => new(""),
+        "s" => int.TryParse(value, CultureInfo.InvariantCulture, out var index) && index >= 0 && index < shared.Count ? shared[index]
+            : throw new ListFileException(ListFileError.NoTable),
+        "b" => new(value is "1" or "true" ? "ja" : "nei"),
+        "d" when TimeOnly.TryParseExact(value.Split('.')[0], "HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) =>
+            new(format.Show(time.ToTimeSpan().TotalDays, 0)),
+        "d" when DateTime.TryParse(value, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var moment) && moment.Year > 100 =>
+            new(format.Show(moment.ToOADate(), 0)),
+        null or "n" when double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) =>
+            new(format.Show(number, isFrom1904 ? DaysUntil1904 : 0)),
+        _ => new(Unescaped(value)),
+    };
+
+    /// <summary>Reads a text, without the pronunciation that Japanese versions add.</summary>
+    private static ExcelText TextOf(XmlReader xml)
+    {
+        StringBuilder plain = new(), inStruckCell = new();
+        var hasParts = false;
+        foreach (var element in xml.Children().Where(it => it is "t" or "r"))
+        {
+            var (text, isStruck) = element == "t" ? (xml.Text(), null) : RunOf(xml);
+            hasParts |= isStruck is not null;
+            plain.Append(isStruck == true ? CellMarks.Struck(text) : text);
+            inStruckCell.Append(isStruck == false ? text : CellMarks.Struck(text));
+        }
+
+        return plain.Length > Longest * 2 ? throw new ListFileException(ListFileError.TooMuchText)
+            : new(Unescaped(plain.ToString()), hasParts ? Unescaped(inStruckCell.ToString()) : null);
+    }
+
+    private static (string Text, bool? IsStruck) RunOf(XmlReader xml)
+    {
+        var (text, isStruck) = ("", default(bool?));
+        foreach (var element in xml.Children())
+        {
+            isStruck = element == "rPr" ? ExcelStyles.FontOf(xml).IsStruck : isStruck;
+            text = element == "t" ? xml.Text() : text;
+        }
+
+        return (text, isStruck);
+    }
+
+    private static string Unescaped(string text) =>
+        Escape().Replace(text, it => $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}");
+
+    /// <summary>Excel writes control characters like <c>_x000D_</c>.</summary>
+    [GeneratedRegex("_x(00[0-9A-Fa-f]{2})_", RegexOptions.CultureInvariant)]
+    private static partial Regex Escape();
+}

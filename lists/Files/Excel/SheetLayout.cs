@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Xml;
+
+namespace NetworkBackend.Lists.Files.Excel;
+
+/// <summary>Cells that are shown as one. Rows count from 1, columns from 0.</summary>
+internal readonly record struct MergedArea(int Top, int Left, int Bottom, int Right);
+
+/// <summary>What a sheet says about its cells, most of it after them. So it is read first, in a pass of its own.</summary>
+internal sealed class SheetLayout
+{
+    /// <summary>Excel has no more.</summary>
+    public const int Columns = 16_384;
+
+    private readonly bool[] hidden = new bool[Columns];
+
+    /// <summary>The merged cells, from the top.</summary>
+    public List<MergedArea> Merged { get; } = [];
+
+    /// <summary>The numbers of the formats that conditional formatting can give to cells.</summary>
+    public HashSet<int> Rules { get; } = [];
+
+    /// <summary>True if cells can have a background that their own format does not say.</summary>
+    public bool HasOtherColours { get; private set; }
+
+    public static SheetLayout Read(XmlReader part)
+    {
+        SheetLayout layout = new();
+        using var xml = part;
+        foreach (var element in xml.Children())
+        {
+            layout.HasOtherColours |= element is "conditionalFormatting" or "picture" || (element == "tableParts" && !xml.IsEmptyElement);
+            switch (element)
+            {
+                case "cols":
+                    layout.ReadColumns(xml);
+                    break;
+                case "mergeCells":
+                    layout.Merged.AddRange(xml.Children().Select(_ => AreaOf(xml.Attribute("ref") ?? "")).OfType<MergedArea>());
+                    break;
+                case "conditionalFormatting":
+                    layout.Rules.UnionWith(xml.Children().Select(_ => xml.Number("dxfId")).OfType<int>());
+                    break;
+            }
+        }
+
+        layout.Merged.Sort((one, other) => one.Top.CompareTo(other.Top));
+        return layout;
+    }
+
+    public bool Hides(int column) => column < Columns && hidden[column];
+
+    /// <summary>The column of a reference such as <c>C7</c>, from 0; null if it has none.</summary>
+    public static int? ColumnOf(string? reference) => reference is [var first, ..] && char.IsAsciiLetter(first)
+        ? reference.TakeWhile(char.IsAsciiLetter).Take(3).Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1 : null;
+
+    private void ReadColumns(XmlReader xml)
+    {
+        foreach (var _ in xml.Children().Take(Columns).Where(_ => xml.Flag("hidden") || xml.IsZero("width")))
+        {
+            var first = Math.Clamp(xml.Number("min") ?? 1, 1, Columns);
+            hidden.AsSpan(first - 1, Math.Clamp(xml.Number("max") ?? first, first, Columns) - first + 1).Fill(true);
+        }
+    }
+
+    private static MergedArea? AreaOf(string area) =>
+        area.Split(':') is [var from, var to] && (RowOf(from), ColumnOf(from), RowOf(to), ColumnOf(to)) is ({ } top, { } left, { } bottom, { } right)
+            ? new(top, left, bottom, right) : null;
+
+    private static int? RowOf(string reference) =>
+        int.TryParse(string.Concat(reference.SkipWhile(char.IsAsciiLetter)), CultureInfo.InvariantCulture, out var row) ? row : null;
+}

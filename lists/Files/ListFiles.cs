@@ -1,0 +1,117 @@
+using System.Collections.Immutable;
+using System.Xml;
+using NetworkBackend.Lists.Files.Excel;
+using NetworkBackend.Lists.Files.Word;
+using NetworkBackend.Lists.Tables;
+
+namespace NetworkBackend.Lists.Files;
+
+/// <summary>Why a file cannot be read.</summary>
+internal enum ListFileError
+{
+    /// <summary>It is larger than <see cref="ListFiles.Largest"/>.</summary>
+    TooLarge,
+
+    /// <summary>Its parts are larger than <see cref="OfficePackage.LargestUnpacked"/>.</summary>
+    TooLargeUnpacked,
+
+    /// <summary>It has more than <see cref="ListFiles.MostTables"/> sheets or tables.</summary>
+    TooManyTables,
+    TooManyRows,
+
+    /// <summary>The list has text beyond <see cref="SeenTable.MostColumns"/> columns.</summary>
+    TooManyColumns,
+
+    /// <summary>The list has more than <see cref="SeenTable.MostCharacters"/> characters.</summary>
+    TooMuchText,
+
+    /// <summary>Excel or Word before 2007, or a file with a password: they look the same.</summary>
+    OldOrLocked,
+
+    /// <summary>A PDF, a picture, or another program's file.</summary>
+    OtherFormat,
+
+    /// <summary>An Excel or Word file without any table, or a damaged one.</summary>
+    NoTable,
+}
+
+/// <summary>Ends the reading of a file, from however deep in it.</summary>
+internal sealed class ListFileException(ListFileError error) : Exception(error.ToString())
+{
+    public ListFileError Error { get; } = error;
+}
+
+/// <summary>What a file contains, as text that people can also paste.</summary>
+/// <param name="Text">The table that is the list, with the <see cref="CellMarks"/> for what plain text cannot show.</param>
+/// <param name="Name">The name of its sheet, or the number of its table.</param>
+/// <param name="Others">The other sheets or tables with text. They are not read.</param>
+/// <param name="Unseen">What the table has that its author does not see. It is left out.</param>
+internal sealed record ListFile(string Text, string Name, ImmutableArray<string> Others, UnseenParts Unseen);
+
+/// <summary>Reads files from spreadsheets and Word.</summary>
+internal static class ListFiles
+{
+    /// <summary>In bytes.</summary>
+    public const int Largest = 2_000_000;
+
+    public const int MostTables = 100;
+
+    /// <summary>Reads a file, whatever its name.</summary>
+    public static (ListFile? File, ListFileError? Error) Read(byte[] file) => file switch
+    {
+        { Length: > Largest } => (null, ListFileError.TooLarge),
+        [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
+        [(byte)'P', (byte)'K', < 8, ..] => ReadPackage(file),
+        _ when TextFiles.Decode(file) is { } text && !IsMarkup(text) => (new(text, "", [], UnseenParts.None), null),
+        _ => (null, ListFileError.OtherFormat),
+    };
+
+    /// <summary>Excel and Word also save web pages and plain XML.</summary>
+    private static bool IsMarkup(string text) =>
+        text.AsSpan().Trim() is ['<', .., '>'] || text.StartsWith("MIME-Version:", StringComparison.OrdinalIgnoreCase);
+
+    private static (ListFile? File, ListFileError? Error) ReadPackage(byte[] file)
+    {
+        try
+        {
+            using OfficePackage package = new(file);
+            var main = package.MainPart();
+            return (main is null ? null : package.RootOf(main)) switch
+            {
+                "workbook" => Choose(ExcelWorkbook.Tables(package, main!)),
+                "document" => Choose(WordTables.In(package, main!)),
+                _ => (null, ListFileError.OtherFormat),
+            };
+        }
+        catch (ListFileException refused)
+        {
+            return (null, refused.Error);
+        }
+        catch (Exception e) when (e is InvalidDataException or XmlException or IOException or NotSupportedException)
+        {
+            return (null, ListFileError.NoTable);
+        }
+    }
+
+    /// <summary>The list among the tables: the sheet that was open when the file was saved, else the one with the most known headings.</summary>
+    private static (ListFile? File, ListFileError? Error) Choose(IEnumerable<SeenTable> tables)
+    {
+        List<string> names = [];
+        (SeenTable Table, string Text, int Rank)? best = null;
+        foreach (var table in tables.Where(it => !it.IsEmpty))
+        {
+            names.Add(table.Name);
+            var text = table.AsText();
+            var known = ListedTable.In(text) is { Rows.IsEmpty: false } list ? list.Known : 0;
+            var rank = known > 0 && table.IsOpen ? int.MaxValue : known;
+            best = best is null || rank > best.Value.Rank ? (table, text, rank) : best;
+        }
+
+        return best switch
+        {
+            null => (null, ListFileError.NoTable),
+            { Table.Exceeded: { } limit } => (null, limit),
+            var (table, text, _) => (new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen), null),
+        };
+    }
+}

@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using System.IO.Compression;
+using System.Xml;
+
+namespace NetworkBackend.Lists.Files;
+
+/// <summary>What a part of a package refers to.</summary>
+/// <param name="Id">What the part calls it.</param>
+/// <param name="Kind">The last word of its type, e.g. <c>styles</c>. The rest differs between the strict and the usual form of the format.</param>
+/// <param name="Path">The other part.</param>
+internal sealed record PartRelation(string Id, string Kind, string Path);
+
+/// <summary>The parts of an Excel or Word file (ECMA-376, part 2), each as a stream.</summary>
+internal sealed class OfficePackage(byte[] file) : IDisposable
+{
+    /// <summary>In bytes, for all parts that are read. A small file may contain very large ones.</summary>
+    public const int LargestUnpacked = 20_000_000;
+
+    private static readonly XmlReaderSettings settings = new() { CloseInput = true, IgnoreComments = true, MaxCharactersInDocument = LargestUnpacked };
+
+    private readonly ZipArchive zip = new(new MemoryStream(file), ZipArchiveMode.Read);
+    private readonly HashSet<ZipArchiveEntry> counted = [];
+    private long unpacked;
+
+    /// <summary>The path of the workbook or document; null for other archives.</summary>
+    public string? MainPart() =>
+        RelationsOf("").FirstOrDefault(it => it.Kind == "officeDocument" && it.Path.EndsWith(".xml", StringComparison.OrdinalIgnoreCase))?.Path;
+
+    /// <summary>The name of a part's outermost element.</summary>
+    public string RootOf(string path)
+    {
+        using var xml = Open(path);
+        return xml.LocalName;
+    }
+
+    public ImmutableArray<PartRelation> RelationsOf(string part)
+    {
+        var folder = part[..(part.LastIndexOf('/') + 1)];
+        var path = $"{folder}_rels/{part[folder.Length..]}.rels";
+        if (!Has(path))
+        {
+            return [];
+        }
+
+        using var xml = Open(path);
+        return
+        [
+            .. xml.Children().Select(_ => new PartRelation(
+                xml.Attribute("Id") ?? "", (xml.Attribute("Type") ?? "").Split('/')[^1], Resolved(folder, xml.Attribute("Target") ?? ""))),
+        ];
+    }
+
+    /// <summary>Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.</summary>
+    public XmlReader? OpenRelated(IEnumerable<PartRelation> relations, string kind) =>
+        relations.FirstOrDefault(it => it.Kind == kind) is { } found && Has(found.Path) ? Open(found.Path) : null;
+
+    /// <summary>Opens a part at its outermost element.</summary>
+    public XmlReader Open(string path)
+    {
+        var entry = EntryAt(path) ?? throw new ListFileException(ListFileError.NoTable);
+        unpacked += counted.Add(entry) ? entry.Length : 0;
+        if (unpacked > LargestUnpacked)
+        {
+            throw new ListFileException(ListFileError.TooLargeUnpacked);
+        }
+
+        var xml = XmlReader.Create(entry.Open(), settings);
+        xml.MoveToContent();
+        return xml;
+    }
+
+    public void Dispose() => zip.Dispose();
+
+    private bool Has(string path) => EntryAt(path) is not null;
+
+    private ZipArchiveEntry? EntryAt(string path) =>
+        zip.Entries.FirstOrDefault(it => it.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase));
+
+    private static string Resolved(string folder, string target)
+    {
+        Stack<string> steps = [];
+        foreach (var step in Uri.UnescapeDataString(target.StartsWith('/') ? target : folder + target).Split('/', '\\'))
+        {
+            if (step == "..")
+            {
+                steps.TryPop(out _);
+            }
+            else if (step is not ("" or "."))
+            {
+                steps.Push(step);
+            }
+        }
+
+        return string.Join('/', steps.Reverse());
+    }
+}

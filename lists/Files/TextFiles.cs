@@ -1,0 +1,60 @@
+using System.Text;
+
+namespace NetworkBackend.Lists.Files;
+
+/// <summary>Decodes CSV and other text files, in the encodings that spreadsheets save them in.</summary>
+internal static class TextFiles
+{
+    /// <summary>The letters that tell apart the encodings of the Windows, DOS and Mac versions of Excel.</summary>
+    private const string UsualLetters = "æøåÆØÅéèêóòôüöäÖÄ–’“”«»…";
+
+    /// <summary>Windows, Mac and DOS.</summary>
+    private static readonly int[] codePages = [1252, 10000, 850];
+
+    private static readonly Encoding strict = new UTF8Encoding(false, throwOnInvalidBytes: true);
+
+    /// <summary>Decodes text: by its mark, as UTF-16 or UTF-8 without one, else in the encoding that gives Norwegian letters. Null for other files.</summary>
+    public static string? Decode(byte[] file)
+    {
+        if (file is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [0xEF, 0xBB, 0xBF, ..])
+        {
+            using StreamReader reader = new(new MemoryStream(file), strict, detectEncodingFromByteOrderMarks: true);
+            return Checked(() => reader.ReadToEnd());
+        }
+
+        var beginning = file.AsSpan(0, Math.Min(file.Length, 1000));
+        if (beginning.Count((byte)0) is var zeros && zeros > 0 && zeros * 4 < beginning.Length)
+        {
+            file = [.. file.Where(it => it != 0)]; // exports of fixed width fill texts with them
+        }
+        else if (zeros > 0)
+        {
+            // Latin letters have a zero in each unit: first or second.
+            var isBig = file.Length > 1 && file[0] == 0;
+            return file.Length % 2 == 0 ? Checked(() => new UnicodeEncoding(isBig, false, true).GetString(file)) : null;
+        }
+
+        return file is [(byte)'%', (byte)'P', (byte)'D', (byte)'F', ..] or [(byte)'{', (byte)'\\', (byte)'r', (byte)'t', (byte)'f', ..] ? null
+            : Checked(() => strict.GetString(file)) ?? Likeliest(file);
+    }
+
+    /// <summary>Decodes older encodings, and UTF-8 with a broken character, which the row then asks about.</summary>
+    private static string? Likeliest(byte[] file)
+    {
+        var texts = codePages.Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!).Append(Encoding.UTF8).Select(it => it.GetString(file));
+        var best = texts.MaxBy(it => it.Sum(letter => letter < 128 ? 0 : UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1 : -1))!;
+        return best.Any(it => char.IsControl(it) && !char.IsWhiteSpace(it)) ? null : best;
+    }
+
+    private static string? Checked(Func<string> decode)
+    {
+        try
+        {
+            return decode() is var text && text.Any(it => it is '\0' or '\uFFFD') ? null : text;
+        }
+        catch (DecoderFallbackException)
+        {
+            return null;
+        }
+    }
+}

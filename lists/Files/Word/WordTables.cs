@@ -1,0 +1,178 @@
+using System.Globalization;
+using System.Xml;
+using NetworkBackend.Lists.Tables;
+using NetworkBackend.Lists.Times;
+
+namespace NetworkBackend.Lists.Files.Word;
+
+/// <summary>Reads the tables of a Word document as a stream. It keeps only rows with text.</summary>
+internal sealed class WordTables(WordStyles styles)
+{
+    /// <summary>In all tables together.</summary>
+    private const int MostRows = 10 * ListedTable.MostRows;
+
+    /// <summary>Word allows no more cells in a row.</summary>
+    private const int MostCells = 63;
+
+    private const int WidestCell = 1000;
+    private const int MostRowsInCell = 10;
+
+    private readonly List<Table> tables = [];
+    private string paragraph = "";
+    private int keptRows;
+
+    /// <summary>The tables. Those with the same first row are one list, which goes on after a page break or a heading.</summary>
+    public static IEnumerable<SeenTable> In(OfficePackage package, string main)
+    {
+        WordTables document = new(WordStyles.Read(package.OpenRelated(package.RelationsOf(main), "styles")));
+        using (var xml = package.Open(main))
+        {
+            document.ReadBlocks(xml);
+        }
+
+        return document.tables.Index().GroupBy(it => string.Join('\t', it.Item.Rows[0].Cells.Select(cell => cell.Text)), StringComparer.OrdinalIgnoreCase)
+            .Select(same => Joined(string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"), same.Select(it => it.Item)));
+    }
+
+    private static SeenTable Joined(string name, IEnumerable<Table> parts)
+    {
+        SeenTable seen = new(name);
+        var above = 0;
+        foreach (var table in parts)
+        {
+            // With a table for each day, the day stands above it. So does "Partallsuker", which the preview then shows.
+            if (table.Caption.Length > 0 && (above > 0 || WhenInWords.IsOnlyDays(table.Caption)))
+            {
+                seen.Add(++above, [table.Caption]);
+            }
+
+            WordGrid grid = new(table.Rows.MaxBy(it => it.Cells.Length)!.Cells);
+            foreach (var row in table.Rows)
+            {
+                if (row.IsHidden)
+                {
+                    seen.HideRow(above + row.Number, row.Cells.Select(it => it.Text));
+                    continue;
+                }
+
+                seen.Add(above + row.Number, grid.TextsOf(row.Cells));
+                if (row.HasHiddenText)
+                {
+                    seen.HideTextIn(above + row.Number);
+                }
+            }
+
+            above += table.Rows[^1].Number;
+        }
+
+        return seen;
+    }
+
+    private void ReadBlocks(XmlReader xml)
+    {
+        foreach (var element in xml.Children())
+        {
+            if (element is "p" or "tbl")
+            {
+                WordText text = new(styles, ReadTable);
+                text.Read(xml);
+                paragraph = element == "tbl" ? "" : text.ToString() is { Length: > 0 } said ? said : paragraph;
+            }
+            else
+            {
+                ReadBlocks(xml);
+            }
+        }
+    }
+
+    /// <summary>Keeps a table, and returns its text for the cell that it may stand in.</summary>
+    private string ReadTable(XmlReader xml)
+    {
+        Table table = new(paragraph, []);
+        paragraph = "";
+        WordCell[] above = [];
+        foreach (var (index, _) in Within(xml, "tr").Index())
+        {
+            if (ReadRow(xml, index + 1, ref above) is { } row)
+            {
+                table.Rows.Add(++keptRows <= MostRows ? row : throw new ListFileException(ListFileError.TooManyRows));
+            }
+        }
+
+        if (table.Rows.Count > 0)
+        {
+            tables.Add(tables.Count < ListFiles.MostTables ? table : throw new ListFileException(ListFileError.TooManyTables));
+        }
+
+        // A larger one is a list of its own, and the table around it only lays out the page.
+        return table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2)) ? ""
+            : string.Join('\n', table.Rows.Where(it => !it.IsHidden).Select(row => string.Join(' ', row.Cells.Select(it => it.Text))));
+    }
+
+    /// <summary>Reads a row; null if it has no text of its own, or was deleted with tracked changes.</summary>
+    private Row? ReadRow(XmlReader xml, int number, ref WordCell[] above)
+    {
+        List<WordCell> cells = [];
+        var (column, isDeleted, isHidden, hasText, hasHiddenText) = (0, false, false, false, false);
+        foreach (var element in Within(xml, "tc", "trPr").Take(MostCells + 1))
+        {
+            if (element == "trPr")
+            {
+                foreach (var property in xml.Children())
+                {
+                    column = property == "gridBefore" ? Math.Clamp(xml.Number("val") ?? 0, 0, WidestCell) : column;
+                    (isDeleted, isHidden) = (isDeleted || property == "del", isHidden || (property == "hidden" && xml.IsOn()));
+                }
+
+                continue;
+            }
+
+            var (text, span, from) = ReadCell(xml);
+            var (start, own) = (column, text.ToString());
+            column += span;
+            (hasText, hasHiddenText) = (hasText || (from is null && own.Length > 0), hasHiddenText || text.HasHiddenText);
+            if (from == "hMerge" && cells.Count > 0)
+            {
+                cells[^1] = cells[^1] with { End = column };
+            }
+            else
+            {
+                cells.Add(new(from == "vMerge" ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? "" : own, start, column));
+            }
+        }
+
+        above = [.. cells];
+        return isDeleted || !(hasText || hasHiddenText) ? null : new(number, above, isHidden || !hasText, hasHiddenText);
+    }
+
+    /// <summary>Reads a cell: its text, its width in columns, and the property by which it goes on from another cell.</summary>
+    private (WordText Text, int Span, string? From) ReadCell(XmlReader xml)
+    {
+        WordText text = new(styles, ReadTable);
+        var (span, from) = (1, default(string));
+        foreach (var element in xml.Children())
+        {
+            if (element != "tcPr")
+            {
+                text.Read(xml);
+                continue;
+            }
+
+            foreach (var property in xml.Children())
+            {
+                span = property == "gridSpan" ? Math.Clamp(xml.Number("val") ?? 1, 1, WidestCell) : span;
+                from = property is "vMerge" or "hMerge" && xml.Attribute("val") != "restart" ? property : from;
+            }
+        }
+
+        return (text, span, from);
+    }
+
+    /// <summary>The children with these names. Rows and cells can also stand in the fields of a form.</summary>
+    private static IEnumerable<string> Within(XmlReader xml, params string[] names) =>
+        xml.Children().SelectMany(it => names.Contains(it) ? [it] : it is "sdt" or "sdtContent" or "customXml" ? Within(xml, names) : []);
+
+    private sealed record Row(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);
+
+    private sealed record Table(string Caption, List<Row> Rows);
+}

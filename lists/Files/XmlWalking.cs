@@ -1,0 +1,65 @@
+using System.Globalization;
+using System.Text;
+using System.Xml;
+
+namespace NetworkBackend.Lists.Files;
+
+/// <summary>Walks through XML without keeping it. Names are compared without their namespaces, which programs write in several ways.</summary>
+internal static class XmlWalking
+{
+    /// <summary>The reader keeps every open element, and the readers of tables recurse.</summary>
+    private const int Deepest = 200;
+
+    /// <summary>The names of the children of the current element. At each, the reader stands on that child; the caller may read it or not.</summary>
+    public static IEnumerable<string> Children(this XmlReader xml)
+    {
+        var (depth, isEmpty) = (xml.Depth, xml.IsEmptyElement);
+        while (!isEmpty && StepsBelow(xml, depth))
+        {
+            if (xml.NodeType == XmlNodeType.Element && xml.Depth == depth + 1)
+            {
+                yield return xml.LocalName;
+            }
+        }
+    }
+
+    /// <summary>Stops at each child of this name.</summary>
+    public static IEnumerable<string> Children(this XmlReader xml, string name) => xml.Children().Where(it => it == name);
+
+    /// <summary>Reads the text in the current element.</summary>
+    public static string Text(this XmlReader xml)
+    {
+        StringBuilder text = new();
+        var (depth, isEmpty) = (xml.Depth, xml.IsEmptyElement);
+        while (!isEmpty && StepsBelow(xml, depth))
+        {
+            text.Append(xml.Value);
+        }
+
+        return text.ToString();
+    }
+
+    public static string? Attribute(this XmlReader xml, string name)
+    {
+        string? value = null;
+        for (var has = xml.MoveToFirstAttribute(); has && value is null; has = xml.MoveToNextAttribute())
+        {
+            value = xml.LocalName == name && xml.Prefix != "xmlns" ? xml.Value : null;
+        }
+
+        xml.MoveToElement();
+        return value;
+    }
+
+    public static int? Number(this XmlReader xml, string name) => int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) ? it : null;
+
+    public static bool IsZero(this XmlReader xml, string name) => double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) && it == 0;
+
+    public static bool Flag(this XmlReader xml, string name) => xml.Attribute(name) is "1" or "true";
+
+    /// <summary>An element such as <c>strike</c> switches something on, unless its value says the opposite.</summary>
+    public static bool IsOn(this XmlReader xml) => xml.Attribute("val") is not ("0" or "false" or "off");
+
+    private static bool StepsBelow(XmlReader xml, int depth) =>
+        xml.Read() && (xml.Depth <= Deepest ? xml.Depth > depth : throw new ListFileException(ListFileError.NoTable));
+}

@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Lists;
+
+/// <summary>What somebody has to say before a row is clear.</summary>
+public enum QuestionKind
+{
+    NoDay,
+    NoTime,
+    NoEnd,
+
+    /// <summary>"6–8" can be in the morning and in the evening.</summary>
+    MorningOrEvening,
+
+    /// <summary>"15–9" is more often a slip than a night.</summary>
+    EndsBeforeItStarts,
+
+    /// <summary>Several days with several times or rhythms, and nothing says which belong together.</summary>
+    WhichTimes,
+
+    /// <summary>A date, but not whether it returns every week.</summary>
+    OneDate,
+
+    /// <summary>Excel makes a date of "10-12".</summary>
+    TimeAsDate,
+
+    /// <summary>"10.01–12.03".</summary>
+    DatesOrTimes,
+
+    /// <summary>A date that can be read in two ways: in two years, or with the month first.</summary>
+    WhichDate,
+
+    /// <summary>The last day has passed, or is before the first one.</summary>
+    IsOver,
+
+    /// <summary>Every second week, but not which.</summary>
+    FirstWeek,
+
+    /// <summary>Even weeks from a day in an odd one, or the other way round.</summary>
+    OtherWeek,
+
+    /// <summary>Even or odd weeks, shortly before the end of a year with 53 weeks.</summary>
+    Week53,
+    WeekNumbers,
+
+    /// <summary>Times with different first days, which one offering cannot have.</summary>
+    OwnRows,
+
+    /// <summary>"Første mandag", but not of what; or "hver måned", but not when.</summary>
+    OfMonth,
+
+    /// <summary>Every third week, or every second month.</summary>
+    OtherRhythm,
+
+    /// <summary>The time says every week, and another cell says something else.</summary>
+    RhythmElsewhere,
+    UnknownWord,
+    NoName,
+    BrokenCharacter,
+
+    /// <summary>An error of a spreadsheet, such as <c>#REF!</c>.</summary>
+    DamagedCell,
+
+    /// <summary>Several names and several times, on lines of their own in the same cells.</summary>
+    SeveralInRow,
+    NoTown,
+    NoSuchTown,
+    WhichTown,
+    StruckPlace,
+    StruckPrice,
+}
+
+/// <summary>A question about a row.</summary>
+/// <param name="Kind">What is not clear.</param>
+/// <param name="About">The words that it is about, then what may be meant.</param>
+public sealed record RowQuestion(QuestionKind Kind, params ImmutableArray<string> About);

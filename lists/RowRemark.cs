@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Lists;
+
+/// <summary>What the reader has assumed or left out. People see it before they publish.</summary>
+public enum RemarkKind
+{
+    /// <summary>A date had no year.</summary>
+    YearAssumed,
+
+    /// <summary>Even or odd weeks end with a year that has 53 weeks, because every second week would be the wrong ones after it.</summary>
+    EndsWithWeek53,
+
+    /// <summary>The row names no town, so it got the centre's.</summary>
+    TownOfCentre,
+
+    /// <summary>The row names no address, so it got the centre's.</summary>
+    AddressOfCentre,
+
+    /// <summary>A word in the place was read as a town that is far from the centre.</summary>
+    FarAway,
+
+    /// <summary>Text in a column without a heading.</summary>
+    OutsideColumns,
+
+    /// <summary>The row says that it does not take place. It is left out unless somebody takes it in.</summary>
+    CalledOff,
+
+    /// <summary>The centre has an offering of this name at other times.</summary>
+    HasOtherTimes,
+}
+
+/// <summary>A remark about a row.</summary>
+/// <param name="Kind">What was assumed or left out.</param>
+/// <param name="About">The words that it is about.</param>
+public sealed record RowRemark(RemarkKind Kind, params ImmutableArray<string> About);

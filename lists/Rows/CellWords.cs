@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using NetworkBackend.Offerings;
+
+namespace NetworkBackend.Lists.Rows;
+
+/// <summary>Says what people mean by the words in the shorter cells.</summary>
+internal static partial class CellWords
+{
+    /// <summary>Whom it is for, and whether that is all that the text says.</summary>
+    public static (ImmutableArray<ForWhom> Whom, bool IsAll) People(string text)
+    {
+        var whom = ImmutableArray.CreateBuilder<ForWhom>();
+        var isAll = true;
+        foreach (var word in text.ToLowerInvariant().Split([' ', '\n', ',', '/', '&', '+', '.', ';'], StringSplitOptions.RemoveEmptyEntries))
+        {
+            ForWhom? one = word switch
+            {
+                "bruker" or "brukere" or "brukar" or "brukarar" or "deltakere" or "deltakarar" => ForWhom.Users,
+                "pårørende" or "pårørande" => ForWhom.Relatives,
+                "unge" or "ungdom" or "ungdommer" or "ungdommar" => ForWhom.YoungPeople,
+                "ansatte" or "tilsette" or "fagfolk" => ForWhom.Staff,
+                _ => null,
+            };
+            isAll &= one is not null || word is "og" or "for" or "alle" or "åpent" or "ope" or "-" or "everybody" or "all";
+            if (one is { } known && !whom.Contains(known))
+            {
+                whom.Add(known);
+            }
+        }
+
+        return (isAll ? whom.ToImmutable() : [], isAll);
+    }
+
+    /// <summary>How people come, and whether that is all that the text says.</summary>
+    public static (OfferingAccess Access, bool IsClear) AccessOf(string text, OfferingAccess usual) => text.ToLowerInvariant().Trim('.', ' ', '!') switch
+    {
+        "" or "-" or "–" => (usual, true),
+        "nei" or "ingen" or "ingen påmelding" or "uten påmelding" or "utan påmelding" or "drop-in" or "drop in" or "dropin" or "bare kom" or "berre kom"
+            or "bare møt opp" or "berre møt opp" or "åpent" or "ope" => (OfferingAccess.WalkIn, true),
+        "ja" or "påmelding" or "påmelding nødvendig" or "meld deg på" => (OfferingAccess.SignUp, true),
+        "ring" or "ring først" or "ring før du kommer" or "ring før du kjem" or "ta kontakt" or "ta kontakt først" or "etter avtale" or "avtale" =>
+            (OfferingAccess.ContactFirst, true),
+        "henvisning" or "tilvising" => (OfferingAccess.Referral, true),
+        _ => (OfferingAccess.ContactFirst, false), // people read the list's own words, and nobody comes in vain
+    };
+
+    public static OfferingKind KindOf(string text)
+    {
+        bool Says(params string[] some) => some.Any(it => text.Contains(it, StringComparison.OrdinalIgnoreCase));
+        return Says("selvhjelp", "sjølvhjelp") ? OfferingKind.SelfHelpGroup
+            : Says("likeperson", "likemann") ? OfferingKind.PeerSupport
+            : Says("recoverykontakt") ? OfferingKind.RecoveryContact
+            : Says("kurs") ? OfferingKind.Course
+            : Says("gruppe") ? OfferingKind.OpenGroup
+            : OfferingKind.DropIn;
+    }
+
+    /// <summary>The price as people read it; null if it is free. A number gets "kr", and other words stay as they are.</summary>
+    public static string? PriceOf(string text)
+    {
+        if (text.ToLowerInvariant().Trim('.', ' ', '!') is "" or "-" or "–" or "gratis" or "free" or "ingen" or "nei")
+        {
+            return null;
+        }
+
+        var found = Price().Match(text);
+        string[] amounts = [.. found.Groups["amount"].Captures.Select(it => Amount(it.Value))];
+        return amounts switch
+        {
+            [] => text,
+            ["0"] => null,
+            _ => found.Groups["currency"].Success ? text : $"{string.Join('–', amounts)} kr",
+        };
+    }
+
+    /// <summary>The word by which a text says that something does not take place; null if it has none.</summary>
+    public static string? CalledOffIn(string text) => CalledOff().Match(text) is { Success: true } found ? found.Value : null;
+
+    /// <summary>No price has three decimals, so "1.200" and "1,200" are thousands.</summary>
+    private static string Amount(string typed)
+    {
+        var cut = typed.LastIndexOfAny(['.', ',']);
+        var (whole, cents) = cut >= 0 && typed.Length - cut <= 3 ? (typed[..cut], typed[(cut + 1)..].PadRight(2, '0')) : (typed, "00");
+        return whole.Replace('.', ' ').Replace(',', ' ').Replace('\'', ' ') + (cents == "00" ? "" : $",{cents}");
+    }
+
+    [GeneratedRegex("""
+        ^(?<currency>(?:kr|nok)\.?\ ?)?
+        (?:(?<amount>(?:[1-9][0-9]{0,2}(?:[\ .,'][0-9]{3})+|[0-9]+)(?:[.,][0-9]{1,2})?)(?:[.,][-–])?(?:\ ?[-–]\ ?(?=[0-9])|(?![0-9]))){1,2}
+        (?<currency>\ ?(?:kr|kroner|nok))?\.?$
+        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Price();
+
+    [GeneratedRegex(@"\b(?:avlyst|utgår|utgått|innstilt|avsluttet|avslutta|nedlagt|lagt ned|på pause|inaktiv|ikke aktiv|cancelled)\b|^pause$|(?<=\()pause(?=\))",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex CalledOff();
+}

@@ -1,0 +1,177 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using NetworkBackend.Centres;
+using NetworkBackend.Offerings;
+
+namespace NetworkBackend.Lists.Rows;
+
+/// <summary>What the register of places answers for a text. A guess is no answer.</summary>
+/// <param name="Names">The name of the place. If several have it: each with its county, e.g. <c>Våler, Østfold</c>.</param>
+/// <param name="Distance">The kilometres from the first of them to the centre; null if the centre is nowhere.</param>
+internal sealed record KnownTown(ImmutableArray<string> Names, int? Distance)
+{
+    /// <summary>The name without a county.</summary>
+    public string Name => Names[0].Split(',')[0];
+}
+
+/// <summary>Where a row takes place, or what is not clear about it.</summary>
+internal sealed record RowPlace(OfferingPlace? Place, RowQuestion? Question = null, params ImmutableArray<RowRemark> Remarks);
+
+/// <summary>Says where rows take place. Only what is in the centre's own house gets the centre's address.</summary>
+/// <param name="centre">The centre.</param>
+/// <param name="towns">The answers of the register for the texts of <see cref="ToLookUp"/>.</param>
+internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictionary<string, KnownTown> towns)
+{
+    /// <summary>In kilometres. Beyond it, "Stranda" is more likely a beach than the municipality.</summary>
+    private const int Near = 60;
+
+    private const int LongestVenue = 200;
+    private const int LongestAddress = 300;
+
+    private readonly string? ownAddress = centre?.Contact?.Address;
+
+    private string? Home => centre?.Place ?? (ownAddress is null ? null : WithoutPostcode(Parts(ownAddress)[^1]) is { } town && !town.Any(char.IsDigit) ? town : null);
+
+    /// <summary>The texts of a row that may name a town.</summary>
+    public static IEnumerable<string> ToLookUp(string place, string address, string town) =>
+        (town.Length > 0 ? [NameIn(town)] : Mentions(address).Concat(Mentions(place)).Select(it => NameIn(it.Text)))
+        .Concat(new[] { town, address, place }.Select(PostcodeIn).OfType<string>()).Where(it => it.Length is > 0 and <= 100);
+
+    /// <summary>Reads the cells of a row about the house, the street address and the town.</summary>
+    public RowPlace Of(string place, string address, string town)
+    {
+        if (address.Length == 0 && (IsOnline(place) || (place.Length == 0 && IsOnline(town))))
+        {
+            return new(new(null, Short(place.Length > 0 ? place : town, LongestVenue), null, []));
+        }
+
+        var (named, question, remark) = town.Length > 0 ? Named(town, $"{address} {place}") : Mentioned(place, address);
+        if (question is not null || (named ?? Home) is not { } there)
+        {
+            return new(null, question ?? new(QuestionKind.NoTown));
+        }
+
+        var isHome = named is null || IsHome(named);
+        var venue = Parts(place).All(it => it.Length == 0 || IsOnlyTown(it, there) || Counties().IsMatch(it)) ? null : place;
+        var isInHouse = address.Length == 0 && (venue is null || Parts(venue).All(it => Room().IsMatch(it) || IsOnlyTown(it, there) || IsCentre(it)));
+        OfferingPlace found = address.Length > 0 ? new(there, Short(venue, LongestVenue), Short(address, LongestAddress), [])
+            : isInHouse ? new(isHome ? Home : there, Short(venue, LongestVenue), isHome ? ownAddress : null, [])
+            : new(there, null, Short(venue, LongestAddress), []);
+        remark ??= isInHouse && isHome && ownAddress is not null ? new(RemarkKind.AddressOfCentre) : named is null ? new(RemarkKind.TownOfCentre, there) : null;
+        return new(found, null, remark is null ? [] : [remark]);
+    }
+
+    /// <summary>The town of a text that is meant to be one.</summary>
+    private (string? Town, RowQuestion? Question, RowRemark? Remark) Named(string text, string beside)
+    {
+        var postcode = PostcodeIn(text) ?? PostcodeIn(beside);
+        var known = towns.GetValueOrDefault(NameIn(text)) ?? (PostcodeIn(text) is { } own ? towns.GetValueOrDefault(own) : null);
+        if (known is null)
+        {
+            return (null, new(QuestionKind.NoSuchTown, text), null);
+        }
+
+        // The county stays in the name, and the postcode in the address: without them, it would be the first place of that name again.
+        var county = County().Match(WithoutPostcode(text)).Groups["county"].Value;
+        var town = known.Names is [var only] ? only
+            : known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}"))
+                ?? (postcode is not null && towns.ContainsKey(postcode) ? PostcodeIn(beside) == postcode ? known.Name : $"{postcode} {known.Name}"
+                    : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? home : null);
+        return (town, town is null ? new(QuestionKind.WhichTown, [known.Name, .. known.Names]) : null, null);
+    }
+
+    /// <summary>The town that an address or the name of a house mentions, if any. Many other words are also the name of a place.</summary>
+    private (string? Town, RowQuestion? Question, RowRemark? Remark) Mentioned(string place, string address)
+    {
+        foreach (var (text, isSure) in Mentions(address).Concat(Mentions(place)))
+        {
+            if (PostcodeIn(text) is { } postcode && towns.ContainsKey(postcode))
+            {
+                return Named(text, $"{address} {place}");
+            }
+
+            if (towns.GetValueOrDefault(NameIn(text)) is { } known && Same(known.Name, NameIn(text)) && (isSure || known.Distance <= Near))
+            {
+                var (town, question, _) = Named(text, "");
+                var distance = known.Names.Length == 1 && known.Distance > Near ? known.Distance.Value.ToString(CultureInfo.InvariantCulture) : null;
+                return (town, question, distance is null ? null : new(RemarkKind.FarAway, known.Name, distance));
+            }
+        }
+
+        return default;
+    }
+
+    /// <summary>The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.</summary>
+    private static IEnumerable<(string Text, bool IsSure)> Mentions(string text)
+    {
+        if (Postcode().Match(text) is { Success: true } code)
+        {
+            yield return (Parts(text[code.Index..])[0], true);
+        }
+
+        var parts = Parts(text);
+        IEnumerable<(string Text, bool IsSure)> all = parts.Length == 0 ? [] :
+        [
+            (parts.Length > 1 ? $"{parts[^2]}, {parts[^1]}" : "", true), (parts[^1], true), (AfterStreet().Match(parts[^1]).Groups["town"].Value, true),
+            (parts[^1].Split(' ')[^1], false), (parts[0].Split(' ')[0], false),
+        ];
+
+        // "Våler, Innlandet" is a town with its county, but in "Parken, Hamar" the town comes last.
+        foreach (var mention in all.Where((it, index) => it.Text.Length > 1 && !it.Text.Any(char.IsDigit) && (index > 0 || Counties().IsMatch(parts[^1]))))
+        {
+            yield return mention;
+        }
+    }
+
+    private bool IsHome(string town) => Home is { } home && Same(NameIn(home), NameIn(town))
+        && (Same(home, town) || towns.GetValueOrDefault(NameIn(town)) is not { Names.Length: > 1 } || Same(town, $"{home}, {centre?.Region}"));
+
+    private bool IsCentre(string part) => Same(part, centre?.Name);
+
+    private bool IsOnline(string text) => Online().IsMatch(text) && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
+
+    private static bool IsOnlyTown(string part, string town) => Parts(town).Any(it => Same(NameIn(it), NameIn(part)));
+
+    private static bool Same(string one, string? other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
+
+    private static string[] Parts(string text) =>
+        text.Split([',', '(', ')'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } parts ? parts : [""];
+
+    /// <summary>The name of a town without its postcode and its county.</summary>
+    private static string NameIn(string town) => Municipality().Replace(Parts(WithoutPostcode(town))[0], "");
+
+    private static string WithoutPostcode(string text) => Postcode().Replace(text, "").Trim();
+
+    private static string? PostcodeIn(string text) => Postcode().Match(text) is { Success: true } found ? found.Value : null;
+
+    private static string? Short(string? text, int most) => text?.Length > most ? text[..(most - 1)] + "…" : text;
+
+    /// <summary>Four digits before the name of a town, or by themselves.</summary>
+    [GeneratedRegex(@"(?<!\w|[Rr]om |[Bb]oks )[0-9]{4}(?= \p{L})|^[0-9]{4}$", RegexOptions.CultureInvariant)]
+    private static partial Regex Postcode();
+
+    [GeneratedRegex(@"[,(] ?(?<county>[^,()]+?)(?: fylke)?\)?$", RegexOptions.CultureInvariant)]
+    private static partial Regex County();
+
+    [GeneratedRegex("^(?:Agder|Akershus|Buskerud|Finnmark|Innlandet|Møre og Romsdal|Nordland|Rogaland|Telemark|Troms|Trøndelag|Vestfold|Vestland|Østfold)$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Counties();
+
+    [GeneratedRegex(" (?:kommune|sentrum)$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Municipality();
+
+    /// <summary>"Storgata 5 Elverum", "Biblioteket i Elverum".</summary>
+    [GeneratedRegex(@"(?:[0-9] ?[A-Za-z]?| i| på) (?<town>\p{Lu}[\p{L} -]+)$", RegexOptions.CultureInvariant)]
+    private static partial Regex AfterStreet();
+
+    /// <summary>Only at the beginning: "Storgata 5 og på Teams" is somewhere.</summary>
+    [GeneratedRegex(@"^(?:(?:på|via|over|per|pr\.?|microsoft|google) )?(?:digital\w*|nett(?:et|møte|basert)?|online|teams|zoom|meet|video\w*|telefon|https?)\b",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Online();
+
+    /// <summary>All of a part: "Frivillighetens hus, 2. etasje" is another house.</summary>
+    [GeneratedRegex(@"^(?:(?:på|i|her|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe)rom\w*(?: \w{1,3})?|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Room();
+}

@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Lists.Tables;
+
+/// <summary>What plain text cannot show of a cell. A list travels with the form as text, so these marks are in it, and people can change them.</summary>
+internal static partial class CellMarks
+{
+    /// <summary>The cell to the left reaches into this one.</summary>
+    public const string Merged = "←";
+
+    /// <summary>The same as in the row above.</summary>
+    public const string Ditto = "〃";
+
+    /// <summary>A formula that was saved without its result.</summary>
+    public const string Uncomputed = "#FORMEL?";
+
+    public static string Struck(string text) => string.IsNullOrWhiteSpace(text) ? text : $"~~{text}~~";
+
+    public static string WithoutStruck(string cell) => StruckText().Replace(cell, "");
+
+    public static bool IsDitto(string cell) => DittoText().IsMatch(cell);
+
+    /// <summary>What a spreadsheet shows instead of a value: an error, a column that is too narrow, or a long number cut short. Null for other texts.</summary>
+    public static string? DamageIn(string text) => Damage().Match(text) is { Success: true } found ? found.Value : null;
+
+    [GeneratedRegex("~~.+?~~", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
+    private static partial Regex StruckText();
+
+    [GeneratedRegex("""^(?:[-–— ]*(?:["”“«»〃]|'')[-–— ]*|ditto|do\.|samme|same|samme som over|som over|se over)$""",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex DittoText();
+
+    [GeneratedRegex(@"#(?:[A-Z/0]{3,12}[!?]|N/A|I/T|###+)|\b[0-9][.,][0-9]+E\+[0-9]+\b", RegexOptions.CultureInvariant)]
+    private static partial Regex Damage();
+}

@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using NetworkBackend.Lists.Times;
+
+namespace NetworkBackend.Lists.Tables;
+
+/// <summary>Collects the rows below the headings, each with what the rows above say about it.</summary>
+internal sealed class ListBody
+{
+    /// <summary>Each further table can bring new columns.</summary>
+    private const int MostColumns = 200;
+
+    private readonly List<string> headings = [];
+    private readonly List<ListColumn?> columns = [];
+    private readonly List<ListedRow> rows = [];
+    private readonly ImmutableArray<string> firstHeadings;
+    private readonly ImmutableArray<string> topRow;
+
+    /// <summary>For each cell of the current rows, its column in the list. A second table in the same sheet may have another order.</summary>
+    private int[] places = [];
+    private string? day;
+    private string? section;
+
+    /// <summary>Begins a list.</summary>
+    /// <param name="headings">Its headings.</param>
+    /// <param name="topRow">The upper row of them, if they stand in two.</param>
+    public ListBody(ImmutableArray<string> headings, ImmutableArray<string> topRow)
+    {
+        (firstHeadings, this.topRow) = (headings, topRow);
+        Arrange(headings);
+    }
+
+    public ListedTable AsTable() => new([.. headings], [.. columns], [.. rows]);
+
+    public void Add(ListedRow row)
+    {
+        // A long list can have its headings on each page.
+        if (row.Cells.SequenceEqual(topRow) || (headings.Count < MostColumns && AreHeadings(row)))
+        {
+            Arrange(row.Cells.SequenceEqual(topRow) ? firstHeadings : row.Cells);
+        }
+        else if (!TakeDay(row) && row.Texts.Any(it => it.Any(char.IsLetterOrDigit)))
+        {
+            var placed = Placed(row);
+            var isStruck = placed.Struck.Any(it => columns[it] == ListColumn.Title && placed[it].Length == 0);
+            rows.AddRange(isStruck ? [] : [placed]);
+        }
+    }
+
+    /// <summary>Notes what a row with a single text says about those below it. Returns true if it is only their day.</summary>
+    public bool TakeDay(ListedRow row)
+    {
+        string[] texts = [.. row.Texts];
+        if (texts is [var only] && row.Struck.IsEmpty && WhenInWords.IsOnlyDays(only))
+        {
+            day = only;
+            return true;
+        }
+
+        // After a struck-out day, or "Tirsdag 5. januar", the day before does not go on.
+        day = (texts.Length == 0 && row.Struck.Length == 1) || (texts is [var one] && ListHeadings.DayOf(one) is not null) ? null : day;
+        if (texts is [var text] && (WhenInWords.RhythmIn(text) is not null || WhenInWords.SaysEveryWeek(text)))
+        {
+            section = text;
+        }
+
+        return false;
+    }
+
+    private static bool AreHeadings(ListedRow row) =>
+        ListHeadings.Meanings(row.Cells) is var meanings && meanings.Contains(ListColumn.Title)
+        && (meanings.Contains(ListColumn.When) || meanings.Contains(ListColumn.Starts) || meanings.Contains(ListColumn.Weekday))
+        && meanings.Count(it => it is not null) * 2 > row.Texts.Count() && !row.Texts.Any(it => it.Any(char.IsDigit))
+        && row.Texts.All(it => it.Count(' ') < 3);
+
+    private void Arrange(ImmutableArray<string> cells)
+    {
+        var meanings = ListHeadings.Meanings(cells);
+        List<int> taken = [];
+        foreach (var (index, cell) in cells.Index())
+        {
+            var heading = cell == CellMarks.Merged && index > 0 ? headings[taken[^1]] : cell;
+            var place = Enumerable.Range(0, headings.Count).FirstOrDefault(
+                it => !taken.Contains(it) && columns[it] == meanings[index] && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase), headings.Count);
+            if (place == headings.Count)
+            {
+                headings.Add(heading);
+                columns.Add(meanings[index]);
+            }
+
+            taken.Add(place);
+        }
+
+        places = [.. taken];
+    }
+
+    private ListedRow Placed(ListedRow row)
+    {
+        while (places.Length < row.Cells.Length)
+        {
+            places = [.. places, headings.Count];
+            headings.Add("");
+            columns.Add(null);
+        }
+
+        var cells = Enumerable.Repeat("", headings.Count).ToArray();
+        var left = "";
+        foreach (var (cell, place) in row.Cells.Zip(places))
+        {
+            // A merged cell says its text once, except under several weekdays.
+            left = cell == CellMarks.Merged ? left : CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place] : cell;
+            cells[place] = cell == CellMarks.Merged && columns[place] != ListColumn.Weekday ? "" : left;
+        }
+
+        return row with { Cells = [.. cells], Struck = [.. row.Struck.Select(it => places[it])], Day = day, Section = section };
+    }
+}

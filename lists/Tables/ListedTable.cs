@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Lists.Tables;
+
+/// <summary>A list with its headings.</summary>
+/// <param name="Headings">The texts above the columns.</param>
+/// <param name="Columns">What each column is about; null for an unknown heading.</param>
+/// <param name="Rows">The rows below, without empty and struck-out ones.</param>
+internal sealed record ListedTable(ImmutableArray<string> Headings, ImmutableArray<ListColumn?> Columns, ImmutableArray<ListedRow> Rows)
+{
+    public const int MostRows = 500;
+
+    /// <summary>Titles above the headings.</summary>
+    public const int MostRowsAbove = 30;
+
+    private static readonly ImmutableArray<char> separators = ['\t', ';', ',', '|'];
+
+    /// <summary>What the text says outside the list, such as its title. It is not used.</summary>
+    public ImmutableArray<string> Outside { get; init; } = [];
+
+    /// <summary>The numbers of the rows in which something is struck out.</summary>
+    public ImmutableArray<int> StruckRows { get; init; } = [];
+
+    /// <summary>True if it has more than <see cref="MostRows"/> rows. Not all are read then.</summary>
+    public bool IsTooLong { get; init; }
+
+    /// <summary>The number of columns with known headings.</summary>
+    public int Known => Columns.Count(it => it is not null);
+
+    /// <summary>The headings of columns with text that are not known.</summary>
+    public IEnumerable<string> Unused => Headings.Where((heading, column) =>
+        heading.Length > 0 && Columns[column] is null && Rows.Any(row => row[column].Length > 0)).Distinct();
+
+    /// <summary>Finds the list in a text, with whatever separates its cells. Null if nothing looks like headings.</summary>
+    public static ListedTable? In(string text) => separators.Where(text.Contains).Select(it => In(ListText.RowsOf(text, it))).MaxBy(it => it?.Known ?? 0);
+
+    /// <summary>The texts of a row in columns about something, in their order.</summary>
+    public IEnumerable<string> Texts(ListedRow row, ListColumn? about) =>
+        Columns.Zip(row.Cells).Where(it => it.First == about && it.Second.Length > 0).Select(it => it.Second).Distinct();
+
+    /// <summary>The texts of a row in columns without a heading.</summary>
+    public IEnumerable<string> Unheaded(ListedRow row) =>
+        row.Cells.Where((cell, column) => cell.Length > 0 && string.IsNullOrEmpty(Headings.ElementAtOrDefault(column)));
+
+    /// <summary>True if the row has text about something only under a stroke.</summary>
+    public bool IsStruck(ListedRow row, ListColumn about) => row.Struck.Any(it => Columns.ElementAtOrDefault(it) == about) && !Texts(row, about).Any();
+
+    private static ListedTable? In(List<ListedRow> all) => (WeekPlan.In(all) ?? AsList(all)) is { } table
+        ? table with
+        {
+            StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
+            IsTooLong = all.Count > ListText.MostRows || table.Rows.Length > MostRows,
+        }
+        : null;
+
+    private static ListedTable? AsList(List<ListedRow> all)
+    {
+        var top = all.Take(MostRowsAbove).Where(it => Fitness(it) > 1).MaxBy(Fitness);
+        if (top is null)
+        {
+            return null;
+        }
+
+        var (above, below) = (all.TakeWhile(it => it != top).ToArray(), all.SkipWhile(it => it != top).Skip(1).ToList());
+        var headings = top.Cells;
+        if (below is [var second, ..] && IsSecondTier(second))
+        {
+            headings = [.. Enumerable.Range(0, Math.Max(top.Cells.Length, second.Cells.Length)).Select(it => second[it].Length > 0 ? second[it] : top[it])];
+            below.RemoveAt(0);
+        }
+
+        ListBody body = new(headings, top.Cells);
+        var outside = above.Where(it => !body.TakeDay(it) && Fitness(it) < 2).ToArray();
+        below.ForEach(body.Add);
+        return body.AsTable() with { Outside = [.. outside.SelectMany(it => it.Texts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal))] };
+    }
+
+    /// <summary>The number of known headings in a row; 0 if none of them is for the name.</summary>
+    private static int Fitness(ListedRow row) =>
+        ListHeadings.Meanings(row.Cells) is var columns && columns.Contains(ListColumn.Title)
+            ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged) : 0;
+
+    /// <summary>"Fra" and "Til" under "Tid".</summary>
+    private static bool IsSecondTier(ListedRow row) =>
+        ListHeadings.Meanings(row.Cells) is var columns && columns.Contains(ListColumn.Starts) && columns.Contains(ListColumn.Ends)
+        && !row.Texts.Any(it => it.Any(char.IsDigit));
+}

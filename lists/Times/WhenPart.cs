@@ -1,0 +1,35 @@
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Lists.Times;
+
+/// <summary>In which weeks something is on, apart from weeks of the month.</summary>
+internal enum WeekRhythm
+{
+    Every,
+    EveryOther,
+    Even,
+    Odd,
+}
+
+/// <summary>Days with the times that belong to them, while a text is being read.</summary>
+internal sealed class WhenPart
+{
+    public List<DayOfWeek> Days { get; } = [];
+
+    /// <summary>In "mandag og annenhver torsdag 18–20", two parts have the same list.</summary>
+    public List<TimeOfDay> Times { get; init; } = [];
+
+    public List<WeekOfMonth> Weeks { get; } = [];
+
+    public WeekRhythm Rhythm { get; set; }
+
+    public bool HasTimesFirst { get; set; }
+
+    /// <summary>True if its rhythm came after its days, so that it may not be meant for days that follow.</summary>
+    public bool HasRhythmLast { get; set; }
+
+    public IEnumerable<WeeklyTime> AsTimes() =>
+        from time in Times.Distinct()
+        from week in Weeks.Count == 0 ? [null] : Weeks.Distinct().Cast<WeekOfMonth?>()
+        select new WeeklyTime([.. Days.Distinct().OrderBy(DayWords.PlaceInWeek)], time.Starts, time.Ends, Rhythm == WeekRhythm.Every ? 1 : 2, week);
+}

@@ -1,0 +1,285 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Lists.Times;
+
+/// <summary>Reads a text about days and times from left to right. Every word has to be understood, or it asks.</summary>
+/// <param name="text">The text, in lower case and with single blanks.</param>
+/// <param name="today">The current day.</param>
+internal sealed partial class WhenReader(string text, DateOnly today)
+{
+    /// <summary>Words that change nothing.</summary>
+    private static readonly HashSet<string> others = [..
+        ("hver hvert kvar kvart alle og samt i på uke uka uken uker veke veka veker ukentlig vekentleg måned måneden månad månaden mnd kl klokka klokken "
+        + "fra frå mellom også òg every each week weeks weekly month of the in at on and between "
+        + "kveld kvelden ettermiddag ettermiddagen formiddag formiddagen").Split(' ')];
+
+    private readonly List<WhenPart> parts = [new()];
+    private readonly bool isOfMonth = MonthWord().IsMatch(text);
+    private readonly bool isLate = LateWord().IsMatch(text);
+    private RowQuestion? question;
+    private TypedDate? first;
+    private TypedDate? last;
+
+    /// <summary>A date that is neither the first nor the last day, and the hours that it may have been before Excel changed them.</summary>
+    private (string Text, int From, int To)? bare;
+    private bool isAllDay;
+    private int at;
+
+    private WhenPart Now => parts[^1];
+
+    private bool HasTimes => parts.Exists(it => it.Times.Count > 0);
+
+    public WhenInWords Read()
+    {
+        ReadAll();
+        var period = ListedPeriod.Of(first, last, today);
+        if ((question ?? WhatIsMissing() ?? period.Question ?? AboutFirstDay(period.First)) is { } asked)
+        {
+            return new(WeeklyTimes.None, asked);
+        }
+
+        WeeklyTimes times = new([.. parts.SelectMany(it => it.AsTimes())], [], period.First, period.Last);
+        var read = parts.Find(it => it.Rhythm is WeekRhythm.Even or WeekRhythm.Odd) is { } numbered
+            ? EvenAndOddWeeks.Of(times, numbered.Rhythm == WeekRhythm.Even, today) : new(times);
+        var years = new[] { (Typed: first, Day: period.First), (Typed: last, Day: period.Last) }.Where(it => it.Typed is { Year: null })
+            .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, DateWords.Written(it.Day!.Value)));
+        return read with { Remarks = [.. years, .. read.Remarks] };
+    }
+
+    public bool HasOnlyDays()
+    {
+        ReadAll();
+        return question is null && bare is null && !HasTimes && Now.Days.Count > 0;
+    }
+
+    private void ReadAll()
+    {
+        while (at < text.Length && question is null)
+        {
+            if (!Take(Between()).Success && !ReadAllDay() && !ReadDates() && !ReadRhythm() && !ReadTimes())
+            {
+                ReadWord();
+            }
+        }
+
+        if (isAllDay && parts is [{ Days: [], Times: [_] }])
+        {
+            Now.Days.AddRange(Enum.GetValues<DayOfWeek>());
+        }
+    }
+
+    private RowQuestion? WhatIsMissing()
+    {
+        var hasDays = parts.Exists(it => it.Days.Count > 0);
+        if (bare is var (date, from, to))
+        {
+            return hasDays && !HasTimes ? new(QuestionKind.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
+                : new(QuestionKind.OneDate, date);
+        }
+
+        return !hasDays ? new(QuestionKind.NoDay)
+            : parts.Exists(it => it.Times.Count == 0) ? new(QuestionKind.NoTime)
+            : parts.Exists(it => it.Days.Count == 0) ? new(QuestionKind.NoDay)
+            : parts.Exists(it => it.Times.Distinct().Count() > 1 && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1))
+                ? new(QuestionKind.WhichTimes)
+            : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(QuestionKind.OfMonth)
+            : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(QuestionKind.OtherRhythm, text)
+            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1 ? new(QuestionKind.OwnRows)
+            : null;
+    }
+
+    private RowQuestion? AboutFirstDay(DateOnly? day)
+    {
+        bool IsOn(DateOnly date) => parts.Exists(it => it.Days.Contains(date.DayOfWeek));
+        if (day is { } read && first!.WithMonthFirst is { } other && IsOn(other) && !IsOn(read))
+        {
+            return new(QuestionKind.WhichDate, first.Text, DateWords.Written(read), DateWords.Written(other));
+        }
+
+        // Weeks count from the week of the first day. If its meetings are over by then, "fra 1. januar" may mean either of the next two weeks.
+        var days = parts.Where(it => it.Rhythm == WeekRhythm.EveryOther).SelectMany(it => it.Days).ToArray();
+        if (days.Length == 0 || days.Any(it => it.PlaceInWeek() >= day?.DayOfWeek.PlaceInWeek()))
+        {
+            return null;
+        }
+
+        var next = Enumerable.Range(0, DayWords.Week).Select((day > today ? day.Value : today).AddDays).First(it => it.DayOfWeek == days[0]);
+        return new(QuestionKind.FirstWeek, DateWords.Written(next), DateWords.Written(next.AddDays(DayWords.Week)));
+    }
+
+    /// <summary>Reads "fra 5.1.", "til 30. mars", "5.1.–30.3.2027", or a date by itself.</summary>
+    private bool ReadDates()
+    {
+        var before = BeforeDate().Match(text, at);
+        var (isFirst, isLast) = (before.Groups["first"].Success, before.Groups["last"].Success);
+        if (DateWords.At(text, at + before.Length) is not { } date)
+        {
+            var month = DateWords.MonthAt(text, at);
+            (bare, at) = (bare ?? month, at + (month?.Text.Length ?? 0));
+            return month is not null;
+        }
+
+        var end = at + before.Length + date.Text.Length;
+        var until = BetweenDates().Match(text, end);
+        if (!isLast && until.Success && DateWords.At(text, end + until.Length) is { } second)
+        {
+            return ReadPeriod(date, second, end + until.Length + second.Text.Length);
+        }
+
+        if ((date.MayBeTime && !isFirst && !isLast) || (date.Year is null && !date.Text.EndsWith('.') && TimeAhead().IsMatch(text, end)))
+        {
+            return false;
+        }
+
+        at = end;
+        Keep(isFirst ? date : null, isLast ? date : null);
+        bare ??= isFirst || isLast ? null : (date.Text, Math.Min(date.Day, date.Month), Math.Max(date.Day, date.Month));
+        return true;
+    }
+
+    private bool ReadPeriod(TypedDate from, TypedDate to, int end)
+    {
+        // The last dot of "10.10–11.10." may end a sentence.
+        if (from.MayBeTime && (to with { Text = to.Text.TrimEnd('.') }).MayBeTime)
+        {
+            if (from.Month % 5 == 0 && to.Month % 5 == 0 && Now.Times.Count == 0)
+            {
+                return false;
+            }
+
+            question = new(QuestionKind.DatesOrTimes, $"{from.Text}–{to.Text}");
+        }
+
+        at = end;
+        Keep(from, to);
+        return true;
+    }
+
+    private void Keep(TypedDate? from, TypedDate? to)
+    {
+        static bool Differ(TypedDate? one, TypedDate? other) => one is not null && other is not null && one != other;
+        question ??= Differ(first, from) || Differ(last, to) ? new(QuestionKind.OwnRows) : null;
+        (first, last) = (from ?? first, to ?? last);
+    }
+
+    private bool ReadRhythm()
+    {
+        if (OtherRhythm().Match(text, at) is { Success: true } unknown)
+        {
+            question = new(unknown.Groups["numbers"].Success ? QuestionKind.WeekNumbers : QuestionKind.OtherRhythm, unknown.Value);
+            return true;
+        }
+
+        var found = EveryOther().Match(text, at);
+        if (!found.Success || (isOfMonth && found.Groups["second"].Success))
+        {
+            return false;
+        }
+
+        at += found.Length;
+        var part = PartForRhythm();
+        var rhythm = found.Groups["even"].Success ? WeekRhythm.Even : found.Groups["odd"].Success ? WeekRhythm.Odd : WeekRhythm.EveryOther;
+
+        // "Annenhver uke, partallsuker" is one rhythm.
+        question = part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm ? new(QuestionKind.WhichTimes) : null;
+        part.Rhythm = rhythm > part.Rhythm ? rhythm : part.Rhythm;
+        return true;
+    }
+
+    private bool ReadAllDay()
+    {
+        var isSaid = Take(AllDay()).Success;
+        AddTime(isSaid ? new(TimeOnly.MinValue, TimeOnly.MinValue) : null);
+        isAllDay |= isSaid;
+        return isSaid;
+    }
+
+    private bool ReadTimes()
+    {
+        (var length, var time, question) = ClockWords.At(text, at, isLate);
+        at += length;
+        AddTime(time);
+        return length > 0;
+    }
+
+    private void AddTime(TimeOfDay? time)
+    {
+        if (time is not null)
+        {
+            Now.HasTimesFirst |= Now.Days.Count == 0;
+            Now.Times.Add(time);
+        }
+    }
+
+    private void ReadWord()
+    {
+        if (Take(EveryDay()).Success)
+        {
+            AddDays(Enum.GetValues<DayOfWeek>());
+            return;
+        }
+
+        var word = Take(Word()).Value;
+        var days = word == "on" && text.Contains("day", StringComparison.Ordinal) ? [] : DayWords.DaysOf(word);
+        if (days is [var day] && UntilDay().Match(text, at) is { Success: true } until && DayWords.DayOf(until.Groups["day"].Value) is { } end)
+        {
+            at += until.Length;
+            days = [.. Enumerable.Range((int)day, ((end - day + DayWords.Week) % DayWords.Week) + 1).Select(it => (DayOfWeek)(it % DayWords.Week))];
+        }
+
+        if (days.Length > 0)
+        {
+            AddDays(days);
+        }
+        else if (WeekOf(word) is { } week)
+        {
+            PartForRhythm().Weeks.Add(week);
+        }
+        else if (!others.Contains(word))
+        {
+            question = new(QuestionKind.UnknownWord, word);
+        }
+    }
+
+    private void AddDays(DayOfWeek[] days)
+    {
+        if (Now.Times.Count > 0 && Now.Days.Count > 0 && !(Now.HasTimesFirst && parts.Count == 1))
+        {
+            parts.Add(new());
+        }
+
+        question = Now.HasRhythmLast ? new(QuestionKind.WhichTimes) : null;
+        Now.Days.AddRange(days);
+    }
+
+    /// <summary>The part that "annenhver" or "første" is about: the days right after it, else the ones before.</summary>
+    private WhenPart PartForRhythm()
+    {
+        if (Now.Days.Count > 0 && DayAhead().Match(text, at) is { Success: true } ahead && DayWords.DaysOf(ahead.Groups["day"].Value).Length > 0)
+        {
+            parts.Add(Now.Times.Count == 0 || Now.HasTimesFirst ? new() { Times = Now.Times } : new());
+        }
+
+        Now.HasRhythmLast = Now.Days.Count > 0;
+        return Now;
+    }
+
+    private Match Take(Regex what)
+    {
+        var found = what.Match(text, at);
+        at += found.Length;
+        return found;
+    }
+
+    private static WeekOfMonth? WeekOf(string word) => word switch
+    {
+        "første" or "fyrste" or "1" or "first" => WeekOfMonth.First,
+        "andre" or "2" or "second" => WeekOfMonth.Second,
+        "tredje" or "3" or "third" => WeekOfMonth.Third,
+        "fjerde" or "4" or "fourth" => WeekOfMonth.Fourth,
+        "siste" or "last" => WeekOfMonth.Last,
+        _ => null,
+    };
+}

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Centres;
+using NetworkBackend.Lists.Files;
+using NetworkBackend.Lists.Rows;
+using NetworkBackend.Lists.Tables;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors.Places;
+
+namespace NetworkBackend.Tests.Lists;
+
+/// <summary>Reads lists as the desk of a centre in Hamar does, with the real register of places.</summary>
+internal static class Previews
+{
+    public const string Address = "Prøvegata 1, 2317 Hamar";
+
+    private static readonly CentreProfile centre = new(CentreKind.Local, "Prøvesenteret", null, "Hamar", null, null, [], [], null, new(Address: Address));
+
+    /// <summary>A Tuesday.</summary>
+    public static DateOnly Today { get; } = new(2026, 12, 22);
+
+    public static ImmutableArray<ImportedRow> Of(string text)
+    {
+        var table = ListedTable.In(text)!;
+        RowReader reader = new(table, "nb", Today, OfferingAccess.ContactFirst);
+        var home = Whereabouts.Sought("Hamar")!.Place;
+        var towns = from name in table.Rows.SelectMany(it => reader.TownsIn(it, reader.FieldsOf(it))).Distinct(StringComparer.OrdinalIgnoreCase)
+                    let found = Whereabouts.Sought(name)
+                    where found is { IsGuess: false }
+                    select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
+        RowPlaces places = new(centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
+        return RepeatedRows.Marked(table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)), [], Today);
+    }
+
+    /// <summary>Each row as its name with its times, or with its question, e.g. "Kafé 14 10:00-12:00; Tur NoDay". Monday is 1.</summary>
+    public static string Times(string text) => string.Join("; ", Of(text).Select(row => $"{row.Fields.Title} " + (row.Question?.Kind.ToString() ?? string.Join(
+        ", ", row.Facts!.Times.Times.Select(it => string.Create(
+            CultureInfo.InvariantCulture, $"{string.Concat(it.Days.Select(day => (int)day))} {it.Starts:HH:mm}-{it.Ends:HH:mm}"))))));
+
+    public static string Times(byte[] file) => Times(ListFiles.Read(file).File!.Text);
+}

@@ -1,0 +1,84 @@
+using NetworkBackend.Lists;
+using NetworkBackend.Lists.Rows;
+using NetworkBackend.Lists.Tables;
+
+namespace NetworkBackend.Tests.Lists;
+
+/// <summary>A row becomes the offering that its author meant, or a question.</summary>
+public class ReadingRows
+{
+    [Theory]
+    [InlineData("Navn;Dag;Tid\nKafé;mandag;10-12\nTur;\";12-14\nKor;\";18-20", "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Kor 1 18:00-20:00")]
+    [InlineData("Navn;Dag;Tid\nKafé;mandag;'10-12\nTur;-«-;=\"12-14\"", "Kafé 1 10:00-12:00; Tur 1 12:00-14:00")]
+    [InlineData("Navn,Når,Info\n\"Åpen\nkafé\",mandag 10-12,\"Kaffe, te\nog vafler\"", "Åpen kafé 1 10:00-12:00")]
+    [InlineData("Navn\tNår\n\"Åpen dør\" for alle\tmandag 10-12", "\"Åpen dør\" for alle 1 10:00-12:00")]
+    [InlineData("Navn;Når\nKafé;\"mandag 10-12\ntorsdag 18-20\"", "Kafé 1 10:00-12:00, 4 18:00-20:00")]
+    [InlineData("Navn;Når\n\"Kafé\nTur\";\"mandag 10-12\ntorsdag 18-20\"", "Kafé Tur SeveralInRow")]
+    [InlineData("Aktivitet;Tid;Man;Tir;Ons\nKafé;10-12;x;;X\nTur;;;12-14;18-20", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00, 3 18:00-20:00")]
+    [InlineData("Navn;Dag;Tid\nKafé;mandag;10-12\n\nTid;Navn;Dag\n18-20;Kor;tirsdag", "Kafé 1 10:00-12:00; Kor 2 18:00-20:00")]
+    [InlineData("Navn;Tid\nMandag\nKafé;10-12\nTirsdag 5. januar\nKor;18-20", "Kafé 1 10:00-12:00; Tirsdag 5. januar NoDay; Kor NoDay")]
+    [InlineData("Navn;Dag;Tid;Dato\nJulebord;fredag;18-22;18.12.2027", "Julebord OneDate")]
+    [InlineData("Navn;Dag;Tid;Uke\nKurs;fredag;18-20;10-14", "Kurs WeekNumbers")]
+    [InlineData("Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker", "Kor RhythmElsewhere; Tur 1 10:00-12:00")]
+    [InlineData("Navn;Når;Sted;Pris\n~~Kor~~;tirsdag 18-20\nTur;mandag 10-12;~~Parken~~\nKafé;mandag 10-12;;~~50~~", "Tur StruckPlace; Kafé StruckPrice")]
+    [InlineData("Mandag;Tirsdag;Onsdag\nKafé 10-12 (annenhver uke);10-12 Kor i oddetallsuker;Unge 18-23 år 18-20", "Kafé FirstWeek; Kor i oddetallsuker RhythmElsewhere; Unge 18-23 år 3 18:00-20:00")]
+    [InlineData("Fra;Til;Mandag;Tirsdag;Onsdag;Lørdag-søndag\n10:00;12:00;Kafé;~~Kor~~;;Tur", "Kafé 1 10:00-12:00; Tur 60 10:00-12:00")]
+    [InlineData("Partallsuker\n;Mandag;Tirsdag;Onsdag\n10-12;Kafé", "Kafé RhythmElsewhere")]
+    public void gives_the_times_or_asks(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
+
+    [Theory]
+    [InlineData("Dag;Tid;Fra;Til", "mandag;18-20;11.1.;15. mars"), InlineData("Dag;Tid;Startdato;Sluttdato", "mandag;18-20;11.01;15.03")]
+    [InlineData("Dag;Fra;Til;Fra;Til", "mandag;18;20;11.01.2027;15.03.2027"), InlineData("Når;Periode", "mandag 18-20;11.1.–15.3.")]
+    [InlineData("Når;Dato fra;Dato til", "mandag 18-20;mandag 11. jan;2027-03-15")]
+    public void finds_the_first_and_the_last_day(string headings, string cells)
+    {
+        var times = Previews.Of($"Navn;{headings}\nKurs;{cells}")[0].Facts!.Times;
+
+        Assert.Equal((new DateOnly(2027, 1, 11), new DateOnly(2027, 3, 15), new TimeOnly(18, 0)), (times.From, times.Until, Assert.Single(times.Times).Starts));
+    }
+
+    /// <summary>The cells are place, address and town; the result is town, venue and address.</summary>
+    [Theory]
+    [InlineData(";;", $"Hamar||{Previews.Address}"), InlineData(";;hamar kommune", $"Hamar||{Previews.Address}")]
+    [InlineData("Møterom 2;;", $"Hamar|Møterom 2|{Previews.Address}"), InlineData("Hamar;;", $"Hamar||{Previews.Address}")]
+    [InlineData(";;Elverum", "Elverum||"), InlineData("Elverum;;", "Elverum||"), InlineData("Møterom 2;;Elverum", "Elverum|Møterom 2|")]
+    [InlineData("Biblioteket, 2. etasje;;", "Hamar||Biblioteket, 2. etasje"), InlineData("Biblioteket i Elverum;;", "Elverum||Biblioteket i Elverum")]
+    [InlineData("Elverum bibliotek;;", "Elverum||Elverum bibliotek"), InlineData("Storgata 5 Elverum;;", "Elverum||Storgata 5 Elverum")]
+    [InlineData("Parken;Storgata 5, 2406 Elvrum;", "Elverum|Parken|Storgata 5, 2406 Elvrum")]
+    [InlineData(";;Våler, Innlandet", "Våler, Innlandet||"), InlineData(";;Våler (Østfold)", "Våler, Østfold||")]
+    [InlineData("Våler, Innlandet;;", "Våler, Innlandet||"), InlineData(";Storgata 5, 2436 Våler;Våler", "Våler||Storgata 5, 2436 Våler")]
+    [InlineData(";;Våler", "WhichTown"), InlineData("Storgata 5, Våler;;", "WhichTown"), InlineData(";;Elvrum", "NoSuchTown")]
+    [InlineData("Teams;;Hamar", "|Teams|"), InlineData("Storgata 5 og på Teams;;", "Hamar||Storgata 5 og på Teams")]
+    public void gives_the_centres_address_only_to_what_is_in_its_house(string cells, string place)
+    {
+        var row = Previews.Of($"Navn;Når;Sted;Adresse;Kommune\nKor;mandag 18-20;{cells}")[0];
+
+        Assert.Equal(place, row.Facts?.Place is { } it ? $"{it.Town}|{it.Venue}|{it.Address}" : row.Question!.Kind.ToString());
+    }
+
+    [Theory]
+    [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre), InlineData("Sted", "Stranda", RemarkKind.FarAway)]
+    [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
+    public void says_what_it_assumes_or_leaves_out(string heading, string cell, RemarkKind remark) =>
+        Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it => it.Kind == remark);
+
+    [Theory]
+    [InlineData("1 200", "1 200 kr"), InlineData("1.200", "1 200 kr"), InlineData("25.5", "25,50 kr"), InlineData("1.200,50", "1 200,50 kr")]
+    [InlineData("50,-", "50 kr"), InlineData("50,00", "50 kr"), InlineData("50-100", "50–100 kr"), InlineData("kr 50", "kr 50")]
+    [InlineData("20 per gang", "20 per gang"), InlineData("kr 0,-", null), InlineData("0.00", null), InlineData("Gratis!", null)]
+    public void writes_a_price_in_kroner(string typed, string? price) => Assert.Equal(price, CellWords.PriceOf(typed));
+
+    [Fact]
+    public void publishes_no_column_that_is_called_internal() =>
+        Assert.Equal("Info (intern)", Assert.Single(ListedTable.In("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.Unused));
+
+    [Fact]
+    public void keeps_the_rooms_of_a_plan() => Assert.Equal(
+        "Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
+
+    [Theory]
+    [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored), InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
+    [InlineData("annenhver mandag 18-20 fra 4.1.2027;Elverum", ImportedState.Ready)]
+    public void takes_only_the_same_weeks_in_the_same_place_for_a_repeat(string second, ImportedState state) =>
+        Assert.Equal(state, Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State);
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Lists.Rows;
+using NetworkBackend.Web.Desk.UnsavedTexts;
+
+namespace NetworkBackend.Web.Desk.Offerings.Importing;
+
+/// <summary>A list of offerings at the desk.</summary>
+/// <param name="Text">The list as text; empty before there is one.</param>
+/// <param name="Rows">What was read.</param>
+public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
+{
+    public static ImportedList None { get; } = new("", []);
+
+    /// <summary>What was not read, and why.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>Why rows could not be saved, by their numbers.</summary>
+    public ImmutableDictionary<int, string> Refusals { get; init; } = [];
+
+    /// <summary>A short digest of the text. Corrections belong to this text only.</summary>
+    public string Digest => RenderedForms.Digest([Text]);
+
+    /// <summary>A digest of each remark that the preview shows, with blanks between them.</summary>
+    public string Remarks => string.Join(' ', Rows.SelectMany(DigestsOfRemarks));
+
+    /// <summary>The name of a row's field in the form.</summary>
+    public static string NameOf(string field, int row) => string.Create(CultureInfo.InvariantCulture, $"{field}-{row}");
+
+    /// <summary>Returns whether a preview had this text, and said all that is assumed about the rows to be saved. A correction can bring a new assumption.</summary>
+    /// <param name="digest">The <see cref="Digest"/> of that preview.</param>
+    /// <param name="remarks">Its <see cref="Remarks"/>.</param>
+    public bool WasShown(string digest, string remarks) =>
+        digest == Digest && !Rows.Where(it => it.State == ImportedState.Ready).SelectMany(DigestsOfRemarks).Except(remarks.Split(' ')).Any();
+
+    private static IEnumerable<string> DigestsOfRemarks(ImportedRow row) =>
+        row.Remarks.Select(it => RenderedForms.Digest([NameOf(it.Kind.ToString(), row.Number), .. it.About]));
+}
