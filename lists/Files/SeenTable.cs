@@ -80,8 +80,9 @@ internal sealed class SeenTable(string name)
     /// <summary>The table as tab-separated text. Row numbers stay, so that people find a row in their own file.</summary>
     public string AsText()
     {
-        StringBuilder text = new();
-        var last = 0;
+        // A sheet that is called "Mandag" or "Partallsuker" says so nowhere else. That is worth moving its rows down by one.
+        StringBuilder text = new(WhenInWords.IsAboutRowsBelow(name) ? $"{Quoted(name)}\n" : "");
+        var last = text.Length > 0 ? 1 : 0;
         foreach (var (number, cells) in rows)
         {
             text.Append('\n', (int)Math.Clamp((long)number - last - 1, 0, MostEmptyRows)).AppendJoin('\t', cells.Select(Quoted)).Append('\n');

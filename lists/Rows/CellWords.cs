@@ -92,7 +92,8 @@ internal static partial class CellWords
         """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Price();
 
-    [GeneratedRegex(@"\b(?:avlyst|utgår|utgått|innstilt|avsluttet|avslutta|nedlagt|lagt ned|på pause|inaktiv|ikke aktiv|cancelled)\b|^pause$|(?<=\()pause(?=\))",
+    [GeneratedRegex(@"\b(?:avlyst|utgår|utgått|innstilt|avsluttet|avslutta|nedlagt|lagt ned|på pause|inaktiv|ikke aktiv|cancelled)\b"
+        + @"|^pause$|(?<=\()pause(?=\))",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex CalledOff();
 }

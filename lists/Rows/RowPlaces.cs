@@ -11,6 +11,9 @@ namespace NetworkBackend.Lists.Rows;
 /// <param name="Distance">The kilometres from the first of them to the centre; null if the centre is nowhere.</param>
 internal sealed record KnownTown(ImmutableArray<string> Names, int? Distance)
 {
+    /// <summary>Of several places with this name, the one that is nearest to the centre; null if nobody knows.</summary>
+    public string? Nearest { get; init; }
+
     /// <summary>The name without a county.</summary>
     public string Name => Names[0].Split(',')[0];
 }
@@ -20,7 +23,7 @@ internal sealed record RowPlace(OfferingPlace? Place, RowQuestion? Question = nu
 
 /// <summary>Says where rows take place. Only what is in the centre's own house gets the centre's address.</summary>
 /// <param name="centre">The centre.</param>
-/// <param name="towns">The answers of the register for the texts of <see cref="ToLookUp"/>.</param>
+/// <param name="towns">The answers of the register for the texts that had to be looked up.</param>
 internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictionary<string, KnownTown> towns)
 {
     /// <summary>In kilometres. Beyond it, "Stranda" is more likely a beach than the municipality.</summary>
@@ -31,7 +34,13 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
 
     private readonly string? ownAddress = centre?.Contact?.Address;
 
-    private string? Home => centre?.Place ?? (ownAddress is null ? null : WithoutPostcode(Parts(ownAddress)[^1]) is { } town && !town.Any(char.IsDigit) ? town : null);
+    private string? Home { get; } = HomeOf(centre);
+
+    /// <summary>The centre's town with its county, if it needs one. Another address than the centre's may have no postcode that says which it is.</summary>
+    private string? FullHome => Home is { } home && !home.Contains(',') ? towns.GetValueOrDefault(NameIn(home))?.Nearest ?? home : Home;
+
+    /// <summary>The name of the centre's town, which also has to be looked up.</summary>
+    public static IEnumerable<string> ToLookUp(CentreProfile? centre) => HomeOf(centre) is { } home ? [NameIn(home)] : [];
 
     /// <summary>The texts of a row that may name a town.</summary>
     public static IEnumerable<string> ToLookUp(string place, string address, string town) =>
@@ -47,7 +56,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
 
         var (named, question, remark) = town.Length > 0 ? Named(town, $"{address} {place}") : Mentioned(place, address);
-        if (question is not null || (named ?? Home) is not { } there)
+        if (question is not null || (named ?? FullHome) is not { } there)
         {
             return new(null, question ?? new(QuestionKind.NoTown));
         }
@@ -77,7 +86,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         var town = known.Names is [var only] ? only
             : known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}"))
                 ?? (postcode is not null && towns.ContainsKey(postcode) ? PostcodeIn(beside) == postcode ? known.Name : $"{postcode} {known.Name}"
-                    : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? home : null);
+                    : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? FullHome : null);
         return (town, town is null ? new(QuestionKind.WhichTown, [known.Name, .. known.Names]) : null, null);
     }
 
@@ -124,12 +133,16 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
     }
 
-    private bool IsHome(string town) => Home is { } home && Same(NameIn(home), NameIn(town))
-        && (Same(home, town) || towns.GetValueOrDefault(NameIn(town)) is not { Names.Length: > 1 } || Same(town, $"{home}, {centre?.Region}"));
+    private static string? HomeOf(CentreProfile? centre) => centre?.Place
+        ?? (centre?.Contact?.Address is { } address && WithoutPostcode(Parts(address)[^1]) is [_, ..] town && !town.Any(char.IsDigit) ? town : null);
+
+    private bool IsHome(string town) => Same(town, Home) || Same(town, FullHome)
+        || (Home is { } home && Same(NameIn(home), NameIn(town)) && towns.GetValueOrDefault(NameIn(town)) is { Names.Length: 1 });
 
     private bool IsCentre(string part) => Same(part, centre?.Name);
 
-    private bool IsOnline(string text) => Online().IsMatch(text) && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
+    private bool IsOnline(string text) =>
+        Online().IsMatch(text) && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
 
     private static bool IsOnlyTown(string part, string town) => Parts(town).Any(it => Same(NameIn(it), NameIn(part)));
 
@@ -171,7 +184,8 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private static partial Regex Online();
 
     /// <summary>All of a part: "Frivillighetens hus, 2. etasje" is another house.</summary>
-    [GeneratedRegex(@"^(?:(?:på|i|her|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe)rom\w*(?: \w{1,3})?|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
+    [GeneratedRegex(@"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe)rom\w*(?: \w{1,3})?"
+        + @"|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex Room();
 }

@@ -75,7 +75,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>An empty cell means the centre's house, or free. A struck-out one does not.</summary>
     private RowQuestion? AboutStrokes(ListedRow row, RowFields fields) =>
         fields.Place.Length == 0 && Joined(row, ListColumn.Address).Length == 0
-        && (table.IsStruck(row, ListColumn.Place) || table.IsStruck(row, ListColumn.Address) || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town)))
+        && (table.IsStruck(row, ListColumn.Place) || table.IsStruck(row, ListColumn.Address)
+            || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town)))
             ? new(QuestionKind.StruckPlace)
         : fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(QuestionKind.StruckPrice)
         : null;
@@ -114,5 +115,6 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     }
 
     private string Joined(ListedRow row, ListColumn about, string betweenLines = ", ") => string.Join(
-        ", ", table.Texts(row, about).Where(it => it is not ("-" or "–")).Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(',')))));
+        ", ", table.Texts(row, about).Where(it => it is not ("-" or "–"))
+            .Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(',')))));
 }

@@ -27,7 +27,7 @@ internal static class RowTimes
     {
         string[] cells = [.. table.Texts(row, ListColumn.When).Where(IsSaid)];
         var days = table.Columns.Index().Where(it => it.Item == ListColumn.Weekday && IsOn(row[it.Index]))
-            .Select(it => $"{ListHeadings.DayOf(table.Headings[it.Index])}{(IsTick(row[it.Index]) ? "" : $" {row[it.Index]}")}");
+            .Select(it => $"{ListHeadings.DayOf(table.Headings[it.Index])}{(CellMarks.IsTick(row[it.Index]) ? "" : $" {row[it.Index]}")}");
         if (string.Join(", ", days) is { Length: > 0 } named)
         {
             yield return named;
@@ -56,6 +56,4 @@ internal static class RowTimes
     private static bool IsSaid(string cell) => cell is not ("-" or "–");
 
     private static bool IsOn(string cell) => cell.Length > 0 && IsSaid(cell) && cell.ToLowerInvariant() is not ("nei" or "stengt" or "☐");
-
-    private static bool IsTick(string cell) => cell.ToLowerInvariant() is "x" or "ja" or "✓" or "✔" or "☒" or "☑" or "•";
 }

@@ -20,6 +20,8 @@ internal static partial class CellMarks
 
     public static bool IsDitto(string cell) => DittoText().IsMatch(cell);
 
+    public static bool IsTick(string cell) => cell.ToLowerInvariant() is "x" or "ja" or "✓" or "✔" or "☒" or "☑" or "•";
+
     /// <summary>What a spreadsheet shows instead of a value: an error, a column that is too narrow, or a long number cut short. Null for other texts.</summary>
     public static string? DamageIn(string text) => Damage().Match(text) is { Success: true } found ? found.Value : null;
 

@@ -80,7 +80,8 @@ internal sealed class ListBody
         {
             var heading = cell == CellMarks.Merged && index > 0 ? headings[taken[^1]] : cell;
             var place = Enumerable.Range(0, headings.Count).FirstOrDefault(
-                it => !taken.Contains(it) && columns[it] == meanings[index] && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase), headings.Count);
+                it => !taken.Contains(it) && columns[it] == meanings[index] && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase),
+                headings.Count);
             if (place == headings.Count)
             {
                 headings.Add(heading);

@@ -32,7 +32,7 @@ internal sealed record ListedRow(int Number, ImmutableArray<string> Cells)
 /// <summary>Splits a text into rows and cells.</summary>
 internal static partial class ListText
 {
-    /// <summary>With titles, headings and days between them, a list has more rows than offerings. One more than this is read, to tell that it is too long.</summary>
+    /// <summary>With titles, headings and days between them, a list has more rows than offerings. One more is read, to tell that it is too long.</summary>
     public const int MostRows = 2 * ListedTable.MostRows;
 
     /// <summary>More cells in a row are none that anybody wrote.</summary>

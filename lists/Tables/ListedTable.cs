@@ -49,7 +49,7 @@ internal sealed record ListedTable(ImmutableArray<string> Headings, ImmutableArr
         ? table with
         {
             StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
-            IsTooLong = all.Count > ListText.MostRows || table.Rows.Length > MostRows,
+            IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
         }
         : null;
 

@@ -10,6 +10,8 @@ namespace NetworkBackend.Lists.Tables;
 /// </summary>
 internal sealed partial class WeekPlan
 {
+    private const int MostEntries = DayWords.Week * ListedTable.MostRows;
+
     private static readonly char[] aroundTitle = [' ', '\n', ',', ':', ';', '-', '–', '/'];
 
     private readonly List<Entry> entries = [];
@@ -41,7 +43,7 @@ internal sealed partial class WeekPlan
         }
 
         WeekPlan plan = new(top);
-        foreach (var row in rows.TakeWhile(_ => plan.entries.Count <= DayWords.Week * ListedTable.MostRows))
+        foreach (var row in rows)
         {
             plan.Add(row, isAbove: row.Number < top.Number);
         }
@@ -84,26 +86,44 @@ internal sealed partial class WeekPlan
 
     private void AddEntries(ListedRow row)
     {
-        string[] beside =
-        [
-            .. row.Cells.Where((cell, column) => cell.Length > 0 && DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column)),
-        ];
-        var said = beside is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
-            ? string.Join(' ', [$"{from}–{to}", .. rest]) : string.Join(' ', beside);
-        var time = Time().Match(said).Value;
-        ImmutableArray<string> more = [.. shared.Select(it => row[it.Column]), time.Length > 0 ? said.Replace(time, "", StringComparison.Ordinal).Trim() : said];
-        foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null && !IsClosed(it.Item)))
+        var (time, rest) = Beside(row);
+        ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
+        foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null))
         {
-            foreach (var (title, own) in EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title)))
+            // With only a tick or a time under the day, the name stands at the beginning of the row.
+            var isTick = CellMarks.IsTick(cell);
+            if (isTick || (cell.Length > 0 && Time().Match(cell).Value == cell))
             {
-                Join(new(row.Name, DayOf(column)!, title, own ?? time, more, section));
+                Join(new(row.Name, DayOf(column)!, rest, isTick ? time : cell, more.Add(""), section));
+                continue;
+            }
+
+            foreach (var (title, own) in IsClosed(cell) ? [] : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title)))
+            {
+                Join(new(row.Name, DayOf(column)!, title, own ?? time, more.Add(rest), section));
             }
         }
+    }
+
+    /// <summary>What a row says beside the days: its time, and anything else.</summary>
+    private (string Time, string Other) Beside(ListedRow row)
+    {
+        bool IsBeside(int column) => DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column);
+        string[] cells = [.. row.Cells.Where((cell, column) => cell.Length > 0 && IsBeside(column))];
+        var said = cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
+            ? string.Join(' ', [$"{from}–{to}", .. rest]) : string.Join(' ', cells);
+        var time = Time().Match(said);
+        return (time.Value, said.Remove(time.Index, time.Length).Trim());
     }
 
     /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12.</summary>
     private void Join(Entry entry)
     {
+        if (entries.Count > MostEntries)
+        {
+            return;
+        }
+
         var now = Time().Match(entry.Time);
         var index = !now.Success ? -1 : entries.FindLastIndex(
             it => it.Day == entry.Day && it.Title == entry.Title && it.Section == entry.Section && it.More.SequenceEqual(entry.More)
@@ -131,7 +151,7 @@ internal sealed partial class WeekPlan
                 };
             }),
         ])
-    { Outside = [.. outside] };
+    { Outside = [.. outside], IsTooLong = entries.Count > MostEntries };
 
     private string? DayOf(int column) => days.ElementAtOrDefault(column);
 
@@ -155,7 +175,8 @@ internal sealed partial class WeekPlan
             return [(cell, null)];
         }
 
-        string Before(int index) => cell[(index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length)..(index < times.Count ? times[index].Index : cell.Length)];
+        string Before(int index) =>
+            cell[(index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length)..(index < times.Count ? times[index].Index : cell.Length)];
         string Tidy(string text) => text.Trim(aroundTitle).TrimStart(')').TrimEnd('(').Trim(aroundTitle);
         var isTimeFirst = Tidy(Before(0)).Length == 0;
         return times.Select((time, index) => isTimeFirst ? (Tidy(Before(index + 1)), time.Value)

@@ -21,6 +21,11 @@ internal static partial class ClockWords
     /// <param name="isLate">True if the text says afternoon or evening.</param>
     public static (int Length, TimeOfDay? Time, RowQuestion? Question) At(string text, int at, bool isLate)
     {
+        if (CutMinutes().Match(text, at) is { Success: true } cut)
+        {
+            return (cut.Length, null, new(QuestionKind.UnknownWord, cut.Value));
+        }
+
         var found = Span().Match(text, at);
         if (!found.Success)
         {
@@ -96,6 +101,10 @@ internal static partial class ClockWords
         (?<next>[\s,(]*(?:neste\ (?:dag|morgen|morgon)|dagen\ etter|next\ day))?
         """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Span();
+
+    /// <summary>Excel makes the number 18,3 of "18,30", and others mean half an hour by ",5".</summary>
+    [GeneratedRegex(@"\G(?:[0-9]{1,2}[.,][0-9] ?- ?[0-9.,]+|[0-9]{1,2} ?- ?[0-9]{1,2}[.,][0-9](?![0-9.-]))", RegexOptions.CultureInvariant)]
+    private static partial Regex CutMinutes();
 
     /// <summary>A number that is not "1. mandag".</summary>
     [GeneratedRegex(@"\G(?:kl\.?\s*)?[0-9]{1,2}(?:[.:]?[0-9]{2})?(?![0-9])(?!\.\s*(?:og|,|&|/|\+)?\s*(?:[0-9]\.\s*)*\p{L})", RegexOptions.CultureInvariant)]

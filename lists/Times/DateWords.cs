@@ -18,7 +18,7 @@ internal sealed record TypedDate(string Text, int Day, int Month, int? Year)
         Month is >= 1 and <= 12 && year is >= 1900 and <= 2200 && Day >= 1 && Day <= DateTime.DaysInMonth(year, Month) ? new(year, Month, Day) : null;
 
     /// <summary>The date as English programs mean "1/12/2027"; null for other forms.</summary>
-    public DateOnly? WithMonthFirst => Year is { } year && Text.Contains('/') ? (this with { Day = Month, Month = Day }).In(year) : null;
+    public DateOnly? WithMonthFirst => Year is { } year && Text.IndexOf('/') is 1 or 2 ? (this with { Day = Month, Month = Day }).In(year) : null;
 
     /// <summary>The dates that it can be: its own, or those in the years around one.</summary>
     public DateOnly[] Around(int year) => [.. (Year is { } own ? [own] : new[] { year - 1, year, year + 1 }).Select(In).OfType<DateOnly>()];
@@ -65,8 +65,8 @@ internal static partial class DateWords
 
     /// <summary>A year of two digits is joined to the month's name, because "12. januar 18 til 20" has none; so has "12. januar 1800-2000".</summary>
     [GeneratedRegex($$"""
-        \G(?:(?<year>[0-9]{4})-(?<month>[0-9]{2})-(?<day>[0-9]{2})(?:[t\ ]00:00(?::00)?(?!\s*-))?
-        |(?<day>[0-9]{1,2})(?<sign>[./-])(?<month>[0-9]{1,2})\k<sign>(?<year>[0-9]{4}|[0-9]{2})
+        \G(?:(?:(?<year>[0-9]{4})(?<sign>[./-])(?<month>[0-9]{2})\k<sign>(?<day>[0-9]{2})
+            |(?<day>[0-9]{1,2})(?<sign>[./-])(?<month>[0-9]{1,2})\k<sign>(?<year>[0-9]{4}|[0-9]{2}))(?:[t\ ]0?0:00(?::00)?(?!\s*-))?
         |(?<day>[0-9]{1,2})\.?[\ -]?(?<name>{{Months}})(?!\p{L})(?:\.?[\ -]?(?<year>20[2-9][0-9])(?!\s*-\s*[0-9]{4})|[.-](?<year>[0-9]{2})(?![0-9.:-])|\.)?
         |(?<day>[0-9]{1,2})[./](?<month>[0-9]{1,2})(?:\.|(?!\.[0-9])))(?![0-9:])
         """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]

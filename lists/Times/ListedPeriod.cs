@@ -41,8 +41,9 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
         var starts = first.Around(last.Year ?? today.Year);
         ListedPeriod[] all =
         [
-            .. starts.Select(start => new ListedPeriod(start, last.Around(start.Year).Where(it => it >= start || last.Year is not null).Min(it => (DateOnly?)it)))
-                .Where(it => it.Last is not null),
+            .. from start in starts
+               from end in last.Around(start.Year).Where(it => it >= start || last.Year is not null).Take(1)
+               select new ListedPeriod(start, end),
         ];
         if (all.Length > 0 && (first.Year is not null || last.Year is not null))
         {

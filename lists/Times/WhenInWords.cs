@@ -29,6 +29,9 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
     /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
     public static string? RhythmIn(string text) => Rhythm().Match(text) is { Success: true } found ? found.Value : null;
 
+    /// <summary>True for a heading without which the rows below it would have other times.</summary>
+    public static bool IsAboutRowsBelow(string heading) => IsOnlyDays(heading) || RhythmIn(heading) is not null;
+
     public static bool SaysEveryWeek(string text) => EveryWeek().IsMatch(text);
 
     public static WhenInWords Ask(QuestionKind kind, params ImmutableArray<string> about) => new(WeeklyTimes.None, new(kind, about));

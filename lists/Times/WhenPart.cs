@@ -28,6 +28,11 @@ internal sealed class WhenPart
     /// <summary>True if its rhythm came after its days, so that it may not be meant for days that follow.</summary>
     public bool HasRhythmLast { get; set; }
 
+    /// <summary>In "10–14 (11–12)", the second time is about something else.</summary>
+    public bool HasOverlap => Times.Exists(one => Times.Exists(other => one != other && one.Starts <= other.Starts && other.Starts < one.Ends));
+
+    public bool HasNight => Times.Exists(it => it.Ends < it.Starts && it.Ends != TimeOnly.MinValue);
+
     public IEnumerable<WeeklyTime> AsTimes() =>
         from time in Times.Distinct()
         from week in Weeks.Count == 0 ? [null] : Weeks.Distinct().Cast<WeekOfMonth?>()

@@ -43,7 +43,8 @@ internal sealed partial class WhenReader
 
     /// <summary>Rhythms that weekly times cannot have, and numbers of weeks, which look like hours: "uke 10-20", but not "hver uke 10-20".</summary>
     [GeneratedRegex("""
-        \G(?:(?:hver|kvar)\ (?:tredje|fjerde|femte|[3-9]\.)\ (?:uke|veke)|(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?:hver|kvar)\ (?:andre|tredje|[2-9]\.))\ (?:måned|månad|mnd|dag\b)
+        \G(?:(?:hver|kvar)\ (?:tredje|fjerde|femte|[3-9]\.)\ (?:uke|veke)
+        |(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?:hver|kvar)\ (?:andre|tredje|[2-9]\.))\ (?:måned|månad|mnd|dag\b)
         |(?<numbers>(?<!(?:hver|kvar|andre|annen|anna|2\.|every|other|second|alle)\ )(?:uke|uker|ukene|veke|veker|week|weeks):?\ ?[0-9]+(?:\ ?-\ ?[0-9]+)?))
         """, Long)]
     private static partial Regex OtherRhythm();

@@ -25,6 +25,9 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     /// <summary>A date that is neither the first nor the last day, and the hours that it may have been before Excel changed them.</summary>
     private (string Text, int From, int To)? bare;
     private bool isAllDay;
+
+    /// <summary>"Fredag–lørdag 22–02" can be one night or two.</summary>
+    private bool hasDayUntilNext;
     private int at;
 
     private WhenPart Now => parts[^1];
@@ -84,6 +87,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
             : parts.Exists(it => it.Days.Count == 0) ? new(QuestionKind.NoDay)
             : parts.Exists(it => it.Times.Distinct().Count() > 1 && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1))
                 ? new(QuestionKind.WhichTimes)
+            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight)) ? new(QuestionKind.WhichTimes)
             : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(QuestionKind.OfMonth)
             : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(QuestionKind.OtherRhythm, text)
             : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1 ? new(QuestionKind.OwnRows)
@@ -223,10 +227,9 @@ internal sealed partial class WhenReader(string text, DateOnly today)
 
         var word = Take(Word()).Value;
         var days = word == "on" && text.Contains("day", StringComparison.Ordinal) ? [] : DayWords.DaysOf(word);
-        if (days is [var day] && UntilDay().Match(text, at) is { Success: true } until && DayWords.DayOf(until.Groups["day"].Value) is { } end)
+        if (days is [var day])
         {
-            at += until.Length;
-            days = [.. Enumerable.Range((int)day, ((end - day + DayWords.Week) % DayWords.Week) + 1).Select(it => (DayOfWeek)(it % DayWords.Week))];
+            days = FromDay(day);
         }
 
         if (days.Length > 0)
@@ -241,6 +244,26 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         {
             question = new(QuestionKind.UnknownWord, word);
         }
+    }
+
+    /// <summary>The days that begin with one: "man-fre" are five, but "man-ons-fre" are three.</summary>
+    private DayOfWeek[] FromDay(DayOfWeek start)
+    {
+        List<DayOfWeek> named = [start];
+        while (UntilDay().Match(text, at) is { Success: true } until && DayWords.DayOf(until.Groups["day"].Value) is { } next)
+        {
+            at += until.Length;
+            named.Add(next);
+        }
+
+        if (named is not [_, var end])
+        {
+            return [.. named];
+        }
+
+        var more = (end - start + DayWords.Week) % DayWords.Week;
+        hasDayUntilNext |= more == 1;
+        return [.. Enumerable.Range((int)start, more + 1).Select(it => (DayOfWeek)(it % DayWords.Week))];
     }
 
     private void AddDays(DayOfWeek[] days)

@@ -41,7 +41,7 @@ internal sealed class WordTables(WordStyles styles)
         foreach (var table in parts)
         {
             // With a table for each day, the day stands above it. So does "Partallsuker", which the preview then shows.
-            if (table.Caption.Length > 0 && (above > 0 || WhenInWords.IsOnlyDays(table.Caption)))
+            if (table.Caption.Length > 0 && (above > 0 || WhenInWords.IsAboutRowsBelow(table.Caption)))
             {
                 seen.Add(++above, [table.Caption]);
             }

@@ -13,7 +13,8 @@ internal static class OfficeFiles
     /// <summary>Style 1 is struck out, 2 white, 3 white on black, and 4 has the format for numbers.</summary>
     public static byte[] Excel(string sheet, string format = "", string other = "", int open = 0, string properties = "") => Zip(
         ("_rels/.rels", Related(("officeDocument", "/xl/workbook.xml"))),
-        ("xl/_rels/workbook.xml.rels", Related(("worksheet", "one.xml"), ("worksheet", "../xl/two.xml"), ("styles", "styles.xml"), ("sharedStrings", "none.xml"))),
+        ("xl/_rels/workbook.xml.rels", Related(
+            ("worksheet", "one.xml"), ("worksheet", "../xl/two.xml"), ("styles", "styles.xml"), ("sharedStrings", "none.xml"))),
         ("xl/workbook.xml", $"""
             <workbook {Sheets} xmlns:r='{Relations}'><workbookPr {properties}/><bookViews><workbookView activeTab='{open}'/></bookViews>
             <sheets><sheet name='Høst' sheetId='1' r:id='r0'/><sheet name='Vår' sheetId='2' r:id='r1'/></sheets></workbook>
@@ -22,7 +23,8 @@ internal static class OfficeFiles
             <styleSheet {Sheets}><numFmts><numFmt numFmtId='164' formatCode='{format}'/></numFmts>
             <fonts><font><strike val='0'/></font><font><strike/></font><font><color theme='0'/></font></fonts>
             <fills><fill><patternFill patternType='none'/></fill><fill><patternFill patternType='solid'><fgColor theme='1'/></patternFill></fill></fills>
-            <cellXfs><xf/><xf fontId='1'/><xf fontId='2'/><xf fontId='2' fillId='1'/><xf numFmtId='{(int.TryParse(format, out var id) && id > 0 ? id : 164)}'/></cellXfs>
+            <cellXfs><xf/><xf fontId='1'/><xf fontId='2'/><xf fontId='2' fillId='1'/>
+            <xf numFmtId='{(int.TryParse(format, out var id) && id > 0 ? id : 164)}'/></cellXfs>
             <dxfs><dxf><font><strike/></font></dxf></dxfs></styleSheet>
             """),
         ("xl/one.xml", $"<worksheet {Sheets}>{sheet}</worksheet>"), ("xl/two.xml", $"<worksheet {Sheets}>{other}</worksheet>"));

@@ -14,7 +14,8 @@ internal static class Previews
 {
     public const string Address = "Prøvegata 1, 2317 Hamar";
 
-    private static readonly CentreProfile centre = new(CentreKind.Local, "Prøvesenteret", null, "Hamar", null, null, [], [], null, new(Address: Address));
+    public static CentreProfile Centre { get; } =
+        new(CentreKind.Local, "Prøvesenteret", null, "Hamar", null, null, [], [], null, new(Address: Address));
 
     /// <summary>A Tuesday.</summary>
     public static DateOnly Today { get; } = new(2026, 12, 22);
@@ -28,7 +29,7 @@ internal static class Previews
                     let found = Whereabouts.Sought(name)
                     where found is { IsGuess: false }
                     select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
-        RowPlaces places = new(centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
+        RowPlaces places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
         return RepeatedRows.Marked(table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)), [], Today);
     }
 

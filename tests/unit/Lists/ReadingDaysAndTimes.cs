@@ -36,6 +36,7 @@ public class ReadingDaysAndTimes
     [InlineData("on Mondays 10:00 AM - 2:00 PM", "1 10:00-14:00")]
     [InlineData("fredag 07:00-09:00", "5 07:00-09:00")]
     [InlineData("etter avtale", "")]
+    [InlineData("man-ons-fre 10-14", "135 10:00-14:00")]
     [InlineData("man.-fre. 10-14", "12345 10:00-14:00")]
     [InlineData("fredag til søndag 10-14", "056 10:00-14:00")]
     [InlineData("mandag 10-12,15-17", "1 10:00-12:00;1 15:00-17:00")]
@@ -77,6 +78,9 @@ public class ReadingDaysAndTimes
     [InlineData("mandag kl. 18", "NoEnd", "kl. 18")]
     [InlineData("mandag 6-8", "MorningOrEvening", "6–8|18–20")]
     [InlineData("mandag 10-2", "MorningOrEvening", "10–2|10–14")]
+    [InlineData("fredag-lørdag 22-02", "WhichTimes", "")]
+    [InlineData("fredag 10-14 (11-12)", "WhichTimes", "")]
+    [InlineData("fredag 18,3–20", "UnknownWord", "18,3-20")]
     [InlineData("fredag 11-1", "MorningOrEvening", "11–1|11–13")]
     [InlineData("fredag kveld 8-10", "MorningOrEvening", "8–10|20–22")]
     [InlineData("fredag 15-9", "EndsBeforeItStarts", "15–9|15–21")]
@@ -153,7 +157,8 @@ public class ReadingDaysAndTimes
         Assert.All(read, it =>
         {
             var (times, time) = (it.Read.Times, it.Read.Times.Times[0]);
-            var all = Enumerable.Range(0, times.Until!.Value.DayNumber - it.Day.DayNumber + 1).Select(it.Day.AddDays).Where(day => time.Days.Contains(day.DayOfWeek));
+            var all = Enumerable.Range(0, times.Until!.Value.DayNumber - it.Day.DayNumber + 1).Select(it.Day.AddDays)
+                .Where(day => time.Days.Contains(day.DayOfWeek));
             Assert.Equal(all.Where(day => ISOWeek.GetWeekOfYear(day) % 2 == remainder), all.Where(day => times.Applies(day) && time.Falls(day, times.From)));
             Assert.Equal(RemarkKind.EndsWithWeek53, Assert.Single(it.Read.Remarks).Kind);
         });

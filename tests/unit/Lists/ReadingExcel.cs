@@ -71,7 +71,8 @@ public class ReadingExcel
     [InlineData("16", "46034", "12. jan"), InlineData("d/m/;@", "46034", "12. jan"), InlineData("dddd", "46034", "mandag")]
     [InlineData("[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", "46034", "mandag 12.01.2026"), InlineData("17", "41913", "okt.14")]
     [InlineData("2", "18.3", "18,30"), InlineData("00\\:00", "930", "09:30"), InlineData("0000", "150", "0150"), InlineData("General", "25.5", "25,5")]
-    [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567"), InlineData("", "4.791234567E9", "4791234567")]
+    [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567")]
+    [InlineData("", "4.791234567E9", "4791234567")]
     public void shows_a_number_as_its_format_does(string format, string value, string shown) =>
         Assert.Equal($"{shown}\n", ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.Text);
 

@@ -19,10 +19,13 @@ public class ReadingRows
     [InlineData("Navn;Tid\nMandag\nKafé;10-12\nTirsdag 5. januar\nKor;18-20", "Kafé 1 10:00-12:00; Tirsdag 5. januar NoDay; Kor NoDay")]
     [InlineData("Navn;Dag;Tid;Dato\nJulebord;fredag;18-22;18.12.2027", "Julebord OneDate")]
     [InlineData("Navn;Dag;Tid;Uke\nKurs;fredag;18-20;10-14", "Kurs WeekNumbers")]
-    [InlineData("Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker", "Kor RhythmElsewhere; Tur 1 10:00-12:00")]
+    [InlineData("Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker",
+        "Kor RhythmElsewhere; Tur 1 10:00-12:00")]
     [InlineData("Navn;Når;Sted;Pris\n~~Kor~~;tirsdag 18-20\nTur;mandag 10-12;~~Parken~~\nKafé;mandag 10-12;;~~50~~", "Tur StruckPlace; Kafé StruckPrice")]
-    [InlineData("Mandag;Tirsdag;Onsdag\nKafé 10-12 (annenhver uke);10-12 Kor i oddetallsuker;Unge 18-23 år 18-20", "Kafé FirstWeek; Kor i oddetallsuker RhythmElsewhere; Unge 18-23 år 3 18:00-20:00")]
+    [InlineData("Mandag;Tirsdag;Onsdag\nKafé 10-12 (annenhver uke);10-12 Kor i oddetallsuker;Unge 18-23 år 18-20",
+        "Kafé FirstWeek; Kor i oddetallsuker RhythmElsewhere; Unge 18-23 år 3 18:00-20:00")]
     [InlineData("Fra;Til;Mandag;Tirsdag;Onsdag;Lørdag-søndag\n10:00;12:00;Kafé;~~Kor~~;;Tur", "Kafé 1 10:00-12:00; Tur 60 10:00-12:00")]
+    [InlineData(";;Mandag;Tirsdag;Onsdag\nKafé;10-12;x;;x\nTur;;;12-14", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00")]
     [InlineData("Partallsuker\n;Mandag;Tirsdag;Onsdag\n10-12;Kafé", "Kafé RhythmElsewhere")]
     public void gives_the_times_or_asks(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
 
@@ -57,7 +60,8 @@ public class ReadingRows
     }
 
     [Theory]
-    [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre), InlineData("Sted", "Stranda", RemarkKind.FarAway)]
+    [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre)]
+    [InlineData("Sted", "Stranda", RemarkKind.FarAway)]
     [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
     public void says_what_it_assumes_or_leaves_out(string heading, string cell, RemarkKind remark) =>
         Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it => it.Kind == remark);
@@ -72,12 +76,26 @@ public class ReadingRows
     public void publishes_no_column_that_is_called_internal() =>
         Assert.Equal("Info (intern)", Assert.Single(ListedTable.In("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.Unused));
 
+    [Theory]
+    [InlineData("Storgata 5", "", "Våler, Innlandet|Storgata 5"), InlineData("", "Våler, Innlandet", "Våler|Prøvegata 1, 2436 Våler")]
+    [InlineData("", "Våler", "Våler|Prøvegata 1, 2436 Våler"), InlineData("", "Våler, Østfold", "Våler, Østfold|")]
+    public void stays_in_the_centres_own_place_of_a_name(string place, string town, string read)
+    {
+        var centre = Previews.Centre with { Place = "Våler", Contact = new(Address: "Prøvegata 1, 2436 Våler") };
+        KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { Nearest = "Våler, Innlandet" };
+
+        var found = new RowPlaces(centre, new Dictionary<string, KnownTown> { ["Våler"] = both }).Of(place, "", town).Place!;
+
+        Assert.Equal(read, $"{found.Town}|{found.Address}");
+    }
+
     [Fact]
     public void keeps_the_rooms_of_a_plan() => Assert.Equal(
         "Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
 
     [Theory]
-    [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored), InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
+    [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored)]
+    [InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
     [InlineData("annenhver mandag 18-20 fra 4.1.2027;Elverum", ImportedState.Ready)]
     public void takes_only_the_same_weeks_in_the_same_place_for_a_repeat(string second, ImportedState state) =>
         Assert.Equal(state, Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State);

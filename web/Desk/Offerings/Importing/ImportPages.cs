@@ -121,7 +121,9 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         var today = DateOnly.FromDateTime(NorwegianDates.Local(it.At.Site.Now));
         RowReader reader = new(table, it.At.WrittenLanguage, today, it.Choice("komme", OfferingAccess.ContactFirst));
         var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
-        if (await ListedTowns.Find(grains, it, rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)), cancellation) is not { } towns)
+        var centre = (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile;
+        var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
+        if (await ListedTowns.Find(grains, it, named, cancellation) is not { } towns)
         {
             return (list, it.At.Words.TooManyPlaces);
         }
@@ -131,15 +133,17 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         bool IsLeftOut(ImportedRow row) => ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
             || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
-        RowPlaces places = new((await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile, towns);
-        var read = rows.Select(one => reader.Read(one.Row, one.Fields, places)).Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row);
+        RowPlaces places = new(centre, towns);
+        var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
+            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row);
         var stored = (await grains.OfferingQueries.List(it.By, it.Organisation, null, MostStored, cancellation)).Where(one => one.State != OfferingState.Ended);
         return (list with { Rows = RepeatedRows.Marked(read, stored.Select(one => one.Facts), today) }, null);
     }
 
     private static RowFields Corrected(DeskRequest it, int number, RowFields listed)
     {
-        string Of(string field, string value) => it.Has(ImportedList.NameOf(field, number)) ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest) : value;
+        string Of(string field, string value) =>
+            it.Has(ImportedList.NameOf(field, number)) ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest) : value;
         return new(
             Of("navn", listed.Title), Of("nar", listed.When), Of("sted", listed.Place), Of("by", listed.Town), Of("pris", listed.Price),
             it.Choice(ImportedList.NameOf("slag", number), listed.Kind));

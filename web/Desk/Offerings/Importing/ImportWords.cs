@@ -129,7 +129,8 @@ internal static class ImportWords
         {
             string Day(DateOnly day) =>
                 string.Create(CultureInfo.InvariantCulture, $"{site.Of(day.DayOfWeek)} {NorwegianDates.DayAlone(day.ToDateTime(default))} {day.Year}");
-            var (first, last) = (times.From is { } from ? $"{words["fra", "frå"]} {Day(from)}" : "", times.Until is { } until ? $"til og med {Day(until)}" : "");
+            var first = times.From is { } from ? $"{words["fra", "frå"]} {Day(from)}" : "";
+            var last = times.Until is { } until ? $"til og med {Day(until)}" : "";
             return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capital(period) : null;
         }
 

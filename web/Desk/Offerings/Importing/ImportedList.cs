@@ -27,7 +27,7 @@ public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
     /// <summary>The name of a row's field in the form.</summary>
     public static string NameOf(string field, int row) => string.Create(CultureInfo.InvariantCulture, $"{field}-{row}");
 
-    /// <summary>Returns whether a preview had this text, and said all that is assumed about the rows to be saved. A correction can bring a new assumption.</summary>
+    /// <summary>Returns whether a preview had this text, and all remarks on the rows to be saved. A correction can bring a new one.</summary>
     /// <param name="digest">The <see cref="Digest"/> of that preview.</param>
     /// <param name="remarks">Its <see cref="Remarks"/>.</param>
     public bool WasShown(string digest, string remarks) =>

@@ -49,7 +49,7 @@ internal static class ListNoteWords
                     $"Partalls- og oddetallsuker blir lagret som annenhver uke. Det stemmer til {about[1]}, for {about[0]} har 53 uker. Da må dere legge det inn på nytt.",
                     $"Partals- og oddetalsveker blir lagra som annakvar veke. Det stemmer til {about[1]}, for {about[0]} har 53 veker. Då må de leggje det inn på nytt."],
                 RemarkKind.TownOfCentre => words[
-                    $"Raden nevner ingen by, så vi har satt {about[0]}.", $"Rada nemner ingen by, så vi har sett {about[0]}."],
+                    $"Vi fant ingen by i raden, så vi har satt {about[0]}.", $"Vi fann ingen by i rada, så vi har sett {about[0]}."],
                 RemarkKind.AddressOfCentre => words[
                     "Raden har ingen adresse, så vi har satt senterets.", "Rada har inga adresse, så vi har sett adressa til senteret."],
                 RemarkKind.FarAway => words[
@@ -59,7 +59,9 @@ internal static class ListNoteWords
                     words["Dette har ingen overskrift, og blir ikke tatt med: ", "Dette har inga overskrift, og blir ikkje teke med: "]
                     + $"{words.Several([.. about.Select(Quoted)])}.",
                 RemarkKind.CalledOff => words[$"Det står «{about[0]}» i raden.", $"Det står «{about[0]}» i rada."],
-                _ => words["Dere har et tilbud med samme navn, men annen tid eller annet sted.", "De har eit tilbod med same namn, men anna tid eller annan stad."],
+                _ => words[
+                    "Dere har et tilbud med samme navn, men annen tid eller annet sted.",
+                    "De har eit tilbod med same namn, men anna tid eller annan stad."],
             };
         }
 

@@ -1,4 +1,5 @@
 using NetworkBackend.Lists.Rows;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Offerings.Importing;
@@ -21,16 +22,19 @@ internal static class ListedTowns
             return null;
         }
 
+        Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.At.Site.Now, cancellation);
+        int? Distance(DoorsFromPlace? from) => from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
+
         Dictionary<string, KnownTown> towns = new(StringComparer.OrdinalIgnoreCase);
         foreach (var some in distinct.Chunk(AtOnce))
         {
-            foreach (var (text, found) in some.Zip(await Task.WhenAll(some.Select(it => grains.DoorQueries.Near(it, request.At.Site.Now, cancellation)))))
+            // The register also guesses: "Kafeen" is no town.
+            foreach (var (text, found) in some.Zip(await Task.WhenAll(some.Select(Ask))).Where(it => it.Second is { IsGuess: false }))
             {
-                // The register also guesses: "Kafeen" is no town.
-                if (found is { IsGuess: false })
-                {
-                    towns[text] = new([found.Name, .. found.Others], found.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance);
-                }
+                KnownTown town = new([found!.Name, .. found.Others], Distance(found));
+                var distances = (await Task.WhenAll(found.Others.Select(Ask))).Prepend(found).Select(Distance);
+                towns[text] = found.Others.IsEmpty || town.Distance is null ? town
+                    : town with { Nearest = town.Names.Zip(distances).MinBy(it => it.Second).First };
             }
         }
 
