@@ -38,7 +38,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         ReadAll();
         var period = ListedPeriod.Of(first, last, today);
-        if ((question ?? WhatIsMissing() ?? period.Question ?? AboutFirstDay(period.First)) is { } asked)
+        if ((question ?? WhatIsMissing() ?? AboutOrder(first) ?? AboutOrder(last) ?? period.Question ?? AboutFirstDay(period.First)) is { } asked)
         {
             return new(WeeklyTimes.None, asked);
         }
@@ -94,14 +94,16 @@ internal sealed partial class WhenReader(string text, DateOnly today)
             : null;
     }
 
+    /// <summary>"1/12/2027" is the first of December only if the weekday says so. If both readings have passed, it does not matter.</summary>
+    private RowQuestion? AboutOrder(TypedDate? date)
+    {
+        bool IsOn(DateOnly day) => parts.Exists(it => it.Days.Contains(day.DayOfWeek));
+        return date is { WithMonthFirst: { } other, Year: { } year } && date.In(year) is { } read && read != other && (read > today || other > today)
+            && (IsOn(other) || !IsOn(read)) ? new(QuestionKind.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other)) : null;
+    }
+
     private RowQuestion? AboutFirstDay(DateOnly? day)
     {
-        bool IsOn(DateOnly date) => parts.Exists(it => it.Days.Contains(date.DayOfWeek));
-        if (day is { } read && first!.WithMonthFirst is { } other && IsOn(other) && !IsOn(read))
-        {
-            return new(QuestionKind.WhichDate, first.Text, DateWords.Written(read), DateWords.Written(other));
-        }
-
         // Weeks count from the week of the first day. If its meetings are over by then, "fra 1. januar" may mean either of the next two weeks.
         var days = parts.Where(it => it.Rhythm == WeekRhythm.EveryOther).SelectMany(it => it.Days).ToArray();
         if (days.Length == 0 || days.Any(it => it.PlaceInWeek() >= day?.DayOfWeek.PlaceInWeek()))

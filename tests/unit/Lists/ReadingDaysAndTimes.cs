@@ -81,6 +81,7 @@ public class ReadingDaysAndTimes
     [InlineData("fredag-lørdag 22-02", "WhichTimes", "")]
     [InlineData("fredag 10-14 (11-12)", "WhichTimes", "")]
     [InlineData("fredag 18,3–20", "UnknownWord", "18,3-20")]
+    [InlineData("mandag 18-20 fra 01/11/2027", "WhichDate", "01/11/2027|1.11.2027|11.1.2027")]
     [InlineData("fredag 11-1", "MorningOrEvening", "11–1|11–13")]
     [InlineData("fredag kveld 8-10", "MorningOrEvening", "8–10|20–22")]
     [InlineData("fredag 15-9", "EndsBeforeItStarts", "15–9|15–21")]
