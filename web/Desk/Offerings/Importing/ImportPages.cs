@@ -111,10 +111,11 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             _ => null,
         };
         var list = ImportedList.None with { Text = text };
-        return lack is not null ? (list, lack) : await Rows(it, list with { Notes = [.. words.NotesOn(table!, file)] }, table!, cancellation);
+        return lack is not null ? (list, lack)
+            : (list with { Notes = [.. words.NotesOn(table!, file)], Rows = await Rows(it, list, table!, cancellation) }, null);
     }
 
-    private async Task<(ImportedList List, string? Error)> Rows(DeskRequest it, ImportedList list, ListedTable table, CancellationToken cancellation)
+    private async Task<ImmutableArray<ImportedRow>> Rows(DeskRequest it, ImportedList list, ListedTable table, CancellationToken cancellation)
     {
         // Corrections are by row number: those of another text would go to other rows.
         var isSame = !it.Has("lest") || it.Text("lest") == list.Digest;
@@ -123,21 +124,17 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
         var centre = (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile;
         var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
-        if (await ListedTowns.Find(grains, it, named, cancellation) is not { } towns)
-        {
-            return (list, it.At.Words.TooManyPlaces);
-        }
+        RowPlaces places = new(centre, await ListedTowns.Find(grains, it, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
         var ticked = isSame ? it.Form["uten"] : default;
         bool IsLeftOut(ImportedRow row) => ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
             || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
-        RowPlaces places = new(centre, towns);
         var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
             .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row);
         var stored = (await grains.OfferingQueries.List(it.By, it.Organisation, null, MostStored, cancellation)).Where(one => one.State != OfferingState.Ended);
-        return (list with { Rows = RepeatedRows.Marked(read, stored.Select(one => one.Facts), today) }, null);
+        return RepeatedRows.Marked(read, stored.Select(one => one.Facts), today);
     }
 
     private static RowFields Corrected(DeskRequest it, int number, RowFields listed)

@@ -54,9 +54,10 @@ internal static class ImportWords
         public string RowPrice => words["Pris", "Pris"];
         public string RowAddress => words["Adresse", "Adresse"];
         public string RowPeriod => words["Periode", "Periode"];
-        public string RowAccess => words["Slik kommer folk", "Slik kjem folk"];
+        public string RowAccess => words["Oppmøte", "Oppmøte"];
         public string RowForWhom => words["For hvem", "For kven"];
-        public string RowAbout => words["Beskrivelse", "Beskriving"];
+        public string RowAbout => words["Omtale", "Omtale"];
+        public string RowType => words["Type", "Type"];
         public string NotOnHolidays => words[
             "Tilbudene står ikke på nettsiden på helligdager. Det kan dere endre for hvert tilbud etterpå.",
             "Tilboda står ikkje på nettsida på heilagdagar. Det kan de endre for kvart tilbod etterpå."];
@@ -74,9 +75,6 @@ internal static class ImportWords
             "Vi fant ikke overskriftene. En rad øverst må si hva som står under, for eksempel Navn, Dag, Tid og Sted.",
             "Vi fann ikkje overskriftene. Ei rad øvst må seie kva som står under, til dømes Namn, Dag, Tid og Stad."];
         public string NoRowsBelow => words["Det står ingenting under overskriftene.", "Det står ingenting under overskriftene."];
-        public string TooManyPlaces => words[
-            $"Listen har mer enn {ListedTowns.Most} ord som kan være stedsnavn. Del den i flere, eller skriv byen i kolonnen By.",
-            $"Lista har meir enn {ListedTowns.Most} ord som kan vere stadnamn. Del ho i fleire, eller skriv byen i kolonnen By."];
 
         public string Row(string name) => words[$"Rad {name}", $"Rad {name}"];
 
