@@ -1,0 +1,34 @@
+using NetworkBackend.Lists.Rows;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Offerings.Importing;
+
+/// <summary>Asks the register of places about the texts of a list that may name a town.</summary>
+internal static class ListedTowns
+{
+    private const int AtOnce = 8;
+
+    /// <summary>The answers for the texts that are towns. Each text is a call to a grain; a row has only a few.</summary>
+    public static async Task<Dictionary<string, KnownTown>> Find(
+        IGrainFactory grains, DeskRequest request, IEnumerable<string> texts, CancellationToken cancellation)
+    {
+        Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.At.Site.Now, cancellation);
+        int? Distance(DoorsFromPlace? from) => from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
+
+        Dictionary<string, KnownTown> towns = new(StringComparer.OrdinalIgnoreCase);
+        foreach (var some in texts.Distinct(StringComparer.OrdinalIgnoreCase).Chunk(AtOnce))
+        {
+            // The register also guesses: "Kafeen" is no town.
+            foreach (var (text, found) in some.Zip(await Task.WhenAll(some.Select(Ask))).Where(it => it.Second is { IsGuess: false }))
+            {
+                KnownTown town = new([found!.Name, .. found.Others], Distance(found));
+                var distances = (await Task.WhenAll(found.Others.Select(Ask))).Prepend(found).Select(Distance);
+                towns[text] = found.Others.IsEmpty || town.Distance is null ? town
+                    : town with { Nearest = town.Names.Zip(distances).MinBy(it => it.Second).First };
+            }
+        }
+
+        return towns;
+    }
+}
