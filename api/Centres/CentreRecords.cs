@@ -91,23 +91,36 @@ internal sealed record CloseCentreRequest
     public OrganisationId? Successor { get; init; }
 }
 
+/// <summary>A telephone number as people write it.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class TelephoneAttribute : RegularExpressionAttribute
+{
+    public const int Shortest = 3;
+    public const string Message = "must be a telephone number: digits, blanks, and a + in front of a country code";
+
+    private static readonly TelephoneAttribute rule = new();
+
+    public TelephoneAttribute() : base(@"^\+?[0-9][0-9 ()\-]+$") => ErrorMessage = Message;
+
+    public static bool Allows(string text) => text.Length >= Shortest && rule.IsValid(text);
+}
+
 /// <summary>A centre's contact details, without those of individuals.</summary>
 internal sealed record ContactRecord
 {
-    /// <summary>The phone number, as displayed.</summary>
-    [StringLength(40, MinimumLength = 3),
-        RegularExpression(@"^\+?[0-9][0-9 ()\-]+$", ErrorMessage = "must be a telephone number: digits, blanks, and a + in front of a country code")]
+    /// <summary>The phone number, as displayed. The opening hours have the same.</summary>
+    [StringLength(40, MinimumLength = TelephoneAttribute.Shortest), Telephone]
     public string? Telephone { get; init; }
 
     /// <summary>The centre's e-mail address.</summary>
     [StringLength(254), RegularExpression(@"^[^@\s<>]+@[^@\s<>]+\.[^@\s<>]+$", ErrorMessage = "must be an e-mail address")]
     public string? Email { get; init; }
 
-    /// <summary>The street address, in one line.</summary>
+    /// <summary>The street address, in one line. The opening hours have the same.</summary>
     [StringLength(300)]
     public string? Address { get; init; }
 
-    /// <summary>The opening hours, in one line.</summary>
+    /// <summary>The opening hours, in one line. The site shows this text only for a centre without weekly times.</summary>
     [StringLength(300)]
     public string? OpeningHours { get; init; }
 

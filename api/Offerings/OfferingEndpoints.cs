@@ -105,8 +105,21 @@ internal sealed class OfferingEndpoints : IEndpoints
     private static async Task<ApiResult<OfferingResponse>> Get(OfferingId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Offering(id).Get(caller.ForOfferings(), cancellation)).ToResult(OfferingResponse.Of);
 
-    private static Task<ApiResult<OfferingResponse>> Change(OfferingId id, Write<OfferingChange> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Written(write.Body, () => grains.Offering(id).Change(write.Command, write.Body.ToFacts(), cancellation));
+    private static async Task<ApiResult<OfferingResponse>> Change(
+        OfferingId id, Write<OfferingChange> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var (offering, body, command) = (grains.Offering(id), write.Body, write.Command);
+        var stored = body is { Id: null, Owner: null, State: null } ? null : (await offering.Get(command.By, cancellation)).Value;
+
+        // The state of an older version is no attempt to change it: that request fails on its precondition.
+        if (stored is not null && (command.Expected ?? stored.Version) == stored.Version && body.Fixed(stored) is var (field, error))
+        {
+            return GatewayProblems.Shape.With([new(field, [error])]);
+        }
+
+        return await Written(body, () => body.Exceptions is null
+            ? offering.ChangeSeries(command, body.ToFacts(), cancellation) : offering.Change(command, body.ToFacts(), cancellation));
+    }
 
     private static Task<ApiResult<OfferingResponse>> Publish(OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
         Move(id, OfferingState.Published, write, grains, cancellation);
@@ -139,7 +152,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
 
     /// <summary>Writes an offering. A problem with its times names the field.</summary>
-    private static async Task<ApiResult<OfferingResponse>> Written(OfferingChange body, Func<Task<Outcome<OfferingView>>> write)
+    private static async Task<ApiResult<OfferingResponse>> Written(OfferingFields body, Func<Task<Outcome<OfferingView>>> write)
     {
         if (WeeklyErrors.OfDays(body.Days()) is { } problem)
         {

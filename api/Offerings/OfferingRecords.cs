@@ -15,7 +15,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Api.Offerings;
 
 /// <summary>What a centre says about an offering.</summary>
-internal record OfferingChange : WeeklyRequest
+internal abstract record OfferingFields : WeeklyRequest
 {
     public required OfferingKind Kind { get; init; }
 
@@ -79,8 +79,37 @@ internal record OfferingChange : WeeklyRequest
         DayAttribute.Read(Checked), Audience == Audience.Members ? Networks : null);
 }
 
+/// <summary>What a centre says about an offering. It takes all fields of a response, so that you can send one back.</summary>
+internal sealed record OfferingChange : OfferingFields
+{
+    /// <summary>Optional. If present, it must be the id in the URL.</summary>
+    public OfferingId? Id { get; init; }
+
+    /// <summary>Optional. If present, it must be the current one.</summary>
+    public OrganisationId? Owner { get; init; }
+
+    /// <summary>Optional. If present, it must be the current one: <c>publish</c>, <c>pause</c> and <c>end</c> change it.</summary>
+    public OfferingState? State { get; init; }
+
+    /// <summary>Ignored.</summary>
+    public DateTimeOffset? Changed { get; init; }
+
+    /// <summary>Ignored.</summary>
+    public ImmutableArray<OfferingYearRecord> Years { get; init; } = [];
+
+    /// <summary>Ignored. Numbers are noted for each date.</summary>
+    public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
+
+    /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
+    public (string Field, string Error)? Fixed(OfferingView stored) =>
+        Id is { } id && id != stored.Id ? ("$.id", "must be the id in the URL")
+        : Owner is { } owner && owner != stored.Owner ? ("$.owner", "cannot be changed: create a new offering for the other centre")
+        : State is { } state && state != stored.State ? ("$.state", "cannot be changed here: use publish, pause or end, or leave it out")
+        : null;
+}
+
 /// <summary>A new offering.</summary>
-internal sealed record OfferingRequest : OfferingChange
+internal sealed record OfferingRequest : OfferingFields
 {
     /// <summary>The centre that it belongs to.</summary>
     public required OrganisationId Owner { get; init; }

@@ -1,6 +1,7 @@
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.Members;
@@ -24,7 +25,7 @@ internal sealed class HoursEndpoints : IEndpoints
     private static async Task<ApiResult<HoursResponse>> Put(
         OrganisationId id, Write<HoursRequest> write, IGrainFactory grains, CancellationToken cancellation)
     {
-        if (WeeklyErrors.OfDays(write.Body.Days()) is { } problem)
+        if ((await TelephoneProblem(id, write.Body.Telephone, grains, cancellation) ?? WeeklyErrors.OfDays(write.Body.Days())) is { } problem)
         {
             return problem;
         }
@@ -46,4 +47,9 @@ internal sealed class HoursEndpoints : IEndpoints
     private static async Task<ApiResult<HoursResponse>> Check(
         OrganisationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Hours(id).Check(write.Command, cancellation)).ToResult(HoursResponse.Of);
+
+    /// <summary>The desk takes any text as a number, such as two of them. Whoever read that one can send it back.</summary>
+    private static async Task<Problem?> TelephoneProblem(OrganisationId id, string? sent, IGrainFactory grains, CancellationToken cancellation) =>
+        sent is null || TelephoneAttribute.Allows(sent) || sent == (await grains.CentreQueries.Shown(id, cancellation))?.Profile.Contact?.Telephone
+            ? null : GatewayProblems.Shape.With([new("$.telephone", [TelephoneAttribute.Message])]);
 }

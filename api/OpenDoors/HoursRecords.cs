@@ -14,13 +14,15 @@ internal sealed record HoursRequest : WeeklyRequest, IIdentified
 {
     public required Visits Visits { get; init; }
 
-    /// <summary>The street address, in one line. Without it, the one in the centre's contact details applies.</summary>
+    /// <summary>The centre's street address, in one line: the same as its <c>contact.address</c>. Omit it to keep it.</summary>
     [StringLength(300)]
     public string? Address { get; init; }
 
-    /// <summary>The phone number, as displayed. Without it, the one in the centre's contact details applies.</summary>
-    [StringLength(40, MinimumLength = 3),
-        RegularExpression(@"^\+?[0-9][0-9 ()\-]+$", ErrorMessage = "must be a telephone number: digits, blanks, and a + in front of a country code")]
+    /// <summary>
+    /// The centre's phone number, as displayed: the same as its <c>contact.telephone</c>. Omit it to keep it. A new one has digits, blanks, and a + in front
+    /// of a country code.
+    /// </summary>
+    [StringLength(40)]
     public string? Telephone { get; init; }
 
     /// <summary>What happens at the first visit, a step on each line.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Api.Weekly;
@@ -45,13 +46,24 @@ internal sealed class DayAttribute : RegularExpressionAttribute
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class TimeOfDayAttribute : RegularExpressionAttribute
 {
+    public const string Clock = "^([01][0-9]|2[0-3]):[0-5][0-9]$";
+
     private const string Format = "HH:mm";
 
-    public TimeOfDayAttribute() : base("^([01][0-9]|2[0-3]):[0-5][0-9]$") => ErrorMessage = "must be a time of day, e.g. 18:00";
+    public TimeOfDayAttribute() : base(Clock) => ErrorMessage = "must be a time of day, e.g. 18:00";
 
     public static TimeOnly Read(string text) => TimeOnly.ParseExact(text, Format, CultureInfo.InvariantCulture);
 
     public static string Write(TimeOnly time) => time.ToString(Format, CultureInfo.InvariantCulture);
+}
+
+/// <summary>The time of day at which something ends: also <c>24:00</c>, which is the same as <c>00:00</c>.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class EndOfTimeAttribute : RegularExpressionAttribute
+{
+    public EndOfTimeAttribute() : base($"{TimeOfDayAttribute.Clock}|^24:00$") => ErrorMessage = "must be a time of day, e.g. 18:00 or 24:00";
+
+    public static TimeOnly Read(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOfDayAttribute.Read(text);
 }
 
 /// <summary>A time that returns on some weekdays.</summary>
@@ -64,9 +76,13 @@ internal sealed record WeeklyTimeRecord
     [TimeOfDay]
     public required string Starts { get; init; }
 
-    /// <summary>The end, later on the same day.</summary>
-    [TimeOfDay]
+    /// <summary>The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.</summary>
+    [EndOfTime]
     public required string Ends { get; init; }
+
+    /// <summary>True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to 09:00.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Overnight { get; init; }
 
     /// <summary>1 for every week, 2 for every second week, counted from the week of <c>from</c>.</summary>
     [Range(1, 2)]
@@ -76,7 +92,7 @@ internal sealed record WeeklyTimeRecord
     public WeekOfMonth? OfMonth { get; init; }
 
     public WeeklyTime ToTime() => new(
-        [.. Days.Select(it => (DayOfWeek)it)], TimeOfDayAttribute.Read(Starts), TimeOfDayAttribute.Read(Ends), Every, OfMonth);
+        [.. Days.Select(it => (DayOfWeek)it)], TimeOfDayAttribute.Read(Starts), EndOfTimeAttribute.Read(Ends), Every, OfMonth, Overnight);
 
     public static WeeklyTimeRecord From(WeeklyTime time) => new()
     {
@@ -85,23 +101,29 @@ internal sealed record WeeklyTimeRecord
         Ends = TimeOfDayAttribute.Write(time.Ends),
         Every = time.Every,
         OfMonth = time.OfMonth,
+        Overnight = time.Overnight,
     };
 }
 
-/// <summary>From when to when, on one day.</summary>
+/// <summary>From when to when. It belongs to the day on which it starts.</summary>
 internal sealed record TimeOfDayRecord
 {
     /// <summary>The start, in Norwegian local time.</summary>
     [TimeOfDay]
     public required string Starts { get; init; }
 
-    /// <summary>The end, later on the same day.</summary>
-    [TimeOfDay]
+    /// <summary>The end; on the next day unless it is later than the start. From 00:00 to 00:00 or 24:00 is around the clock.</summary>
+    [EndOfTime]
     public required string Ends { get; init; }
 
-    public TimeOfDay ToTime() => new(TimeOfDayAttribute.Read(Starts), TimeOfDayAttribute.Read(Ends));
+    /// <summary>True to confirm that it ends on the next day. Only times that look like a mistake need it, such as 15:00 to 09:00.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Overnight { get; init; }
 
-    public static TimeOfDayRecord From(TimeOfDay time) => new() { Starts = TimeOfDayAttribute.Write(time.Starts), Ends = TimeOfDayAttribute.Write(time.Ends) };
+    public TimeOfDay ToTime() => new(TimeOfDayAttribute.Read(Starts), EndOfTimeAttribute.Read(Ends), Overnight);
+
+    public static TimeOfDayRecord From(TimeOfDay time) =>
+        new() { Starts = TimeOfDayAttribute.Write(time.Starts), Ends = TimeOfDayAttribute.Write(time.Ends), Overnight = time.Overnight };
 }
 
 /// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
@@ -115,7 +137,7 @@ internal sealed record WeeklyExceptionRecord
     [Day]
     public string? Until { get; init; }
 
-    /// <summary>The times instead; empty for closed. For several days, they apply to those that have times in other weeks.</summary>
+    /// <summary>The times instead; empty for closed.</summary>
     [MaxLength(10)]
     public ImmutableArray<TimeOfDayRecord> Times { get; init; } = [];
 
@@ -126,8 +148,18 @@ internal sealed record WeeklyExceptionRecord
     [StringLength(200)]
     public string? Reason { get; init; }
 
+    /// <summary>
+    /// Whether <c>times</c> also apply to days that have none in other weeks, and to public holidays. Without it, they do for one day, and not for several.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? OnClosedDays { get; init; }
+
+    /// <summary>For an offering: true if it goes on although its centre is closed. It means nothing in opening hours.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DespiteClosing { get; init; }
+
     public WeeklyException ToException() => new(
-        DayAttribute.Read(Date)!.Value, DayAttribute.Read(Until), [.. Times.Select(it => it.ToTime())], AsUsual, Reason);
+        DayAttribute.Read(Date)!.Value, DayAttribute.Read(Until), [.. Times.Select(it => it.ToTime())], AsUsual, Reason, DespiteClosing, OnClosedDays);
 
     public static WeeklyExceptionRecord From(WeeklyException it) => new()
     {
@@ -136,6 +168,8 @@ internal sealed record WeeklyExceptionRecord
         Times = [.. it.Times.Select(TimeOfDayRecord.From)],
         AsUsual = it.AsUsual,
         Reason = it.Reason,
+        OnClosedDays = it.OnClosedDays,
+        DespiteClosing = it.DespiteClosing,
     };
 }
 
@@ -157,18 +191,19 @@ internal abstract record WeeklyRequest
     /// <summary>Whether they apply on public holidays, too.</summary>
     public OnHolidays Holidays { get; init; }
 
-    /// <summary>The days that differ.</summary>
+    /// <summary>The days that differ. A change of an offering without this field keeps them; an empty list removes them.</summary>
     [MaxLength(200)]
-    public ImmutableArray<WeeklyExceptionRecord> Exceptions { get; init; } = [];
+    public ImmutableArray<WeeklyExceptionRecord>? Exceptions { get; init; }
 
     /// <summary>The fields with days.</summary>
     public virtual IEnumerable<(string Field, string? Day)> Days() =>
     [
         ("$.from", From), ("$.until", Until),
-        .. Exceptions.Index().SelectMany(it => new[] { ($"$.exceptions[{it.Index}].date", it.Item.Date), ($"$.exceptions[{it.Index}].until", it.Item.Until) }),
+        .. (Exceptions ?? []).Index()
+            .SelectMany(it => new[] { ($"$.exceptions[{it.Index}].date", it.Item.Date), ($"$.exceptions[{it.Index}].until", it.Item.Until) }),
     ];
 
     public WeeklyTimes Week() => new(
-        [.. Times.Select(it => it.ToTime())], [.. Exceptions.Select(it => it.ToException())], DayAttribute.Read(From), DayAttribute.Read(Until),
+        [.. Times.Select(it => it.ToTime())], [.. (Exceptions ?? []).Select(it => it.ToException())], DayAttribute.Read(From), DayAttribute.Read(Until),
         Holidays == OnHolidays.Open);
 }

@@ -3,12 +3,14 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
+using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Webhooks;
+using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
 
@@ -39,6 +41,16 @@ public sealed partial record CentreContact(string? Telephone = null, string? Ema
 {
     /// <summary>Empty contact details.</summary>
     public static CentreContact None { get; } = new();
+}
+
+/// <summary>A new telephone number or address of a centre. Null keeps the current one, and an empty text removes it.</summary>
+/// <param name="Telephone">The telephone number.</param>
+/// <param name="Address">The visiting address.</param>
+[GenerateSerializer, Immutable, Alias("contact-change")]
+public sealed partial record ContactChange(string? Telephone = null, string? Address = null)
+{
+    /// <summary>No change.</summary>
+    public static ContactChange None { get; } = new();
 }
 
 /// <summary>A centre's profile.</summary>
@@ -81,8 +93,10 @@ public sealed partial record CentreClosing(DateTimeOffset At, OrganisationId? Su
 /// <param name="Profile">Its profile.</param>
 /// <param name="IsTermOver">True after the last day of its board's term, in Europe/Oslo.</param>
 /// <param name="Closing">Its end; null while it exists.</param>
+/// <param name="HasHours">Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.</param>
 [GenerateSerializer, Immutable, Alias("centre-view")]
-public sealed partial record CentreView(OrganisationId Id, long Version, CentreProfile Profile, bool IsTermOver, CentreClosing? Closing = null)
+public sealed partial record CentreView(
+    OrganisationId Id, long Version, CentreProfile Profile, bool IsTermOver, CentreClosing? Closing = null, bool HasHours = false)
 {
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("centre", "/v1/centres/{id}", "centre.changed", "centre.created", "hours.changed");
@@ -90,10 +104,16 @@ public sealed partial record CentreView(OrganisationId Id, long Version, CentreP
 
 /// <summary>A centre. Keyed by <see cref="OrganisationId"/>.</summary>
 [Alias("centre"), GrainKey<OrganisationId>('o')]
-public interface ICentreGrain : IGrainWithStringKey
+public interface ICentreGrain : ITells
 {
     /// <summary>Creates the centre (operators) or replaces its profile (its editors). Idempotent.</summary>
     [Alias("put")] Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation);
+
+    /// <summary>
+    /// Changes the telephone number or the address alone. For the centre's editors. Idempotent. It interleaves, because the centre's opening hours call it
+    /// while another call may be waiting to tell them of a change.
+    /// </summary>
+    [Alias("change-contact"), AlwaysInterleave] Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation);
 
     /// <summary>Returns the centre, or <c>centre.not_found</c>.</summary>
     [Alias("get")] Task<Outcome<CentreView>> Get(CancellationToken cancellation);
@@ -118,6 +138,15 @@ public interface ICentreQueries : IGrainWithStringKey
     /// <summary>Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only others.</summary>
     [Alias("list")]
     Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns a centre as pages show it; null for an unknown one. A telephone number or address that its opening hours still have takes the place of the
+    /// profile's, and weekly times replace the opening hours that somebody wrote as a text.
+    /// </summary>
+    [Alias("shown")] Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>Returns all centres as <see cref="Shown"/> does, by id, after a cursor.</summary>
+    [Alias("list-shown")] Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
 
     /// <summary>True if the centre has coming activities or published offerings, which people would come to in vain after its end.</summary>
     [Alias("expects-people")] Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);

@@ -203,8 +203,14 @@ public interface IOfferingGrain : IActsWhenDue
     [Alias("create")] Task<Outcome<OfferingView>> Create(
         Command command, OrganisationId owner, OfferingFacts facts, bool publish, CancellationToken cancellation);
 
-    /// <summary>Replaces what is said about it. Dates that differ stay, unless the facts have some. Idempotent.</summary>
+    /// <summary>Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its series. Idempotent.</summary>
     [Alias("change")] Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
+
+    /// <summary>As <see cref="Change"/>, but the stored dates that differ stay, whichever the facts have.</summary>
+    [Alias("change-series")] Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
+
+    /// <summary>Adds a time on one day to those that it has then. Idempotent.</summary>
+    [Alias("add-time")] Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation);
 
     /// <summary>Publishes it, pauses it, or ends it. Idempotent.</summary>
     [Alias("move")] Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation);

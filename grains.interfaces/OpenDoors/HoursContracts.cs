@@ -1,5 +1,6 @@
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Weekly;
@@ -9,8 +10,11 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>What a centre says about its door.</summary>
 /// <param name="Week">The opening hours; without times, people should ring before they come.</param>
 /// <param name="Visits">Whether people can walk in.</param>
-/// <param name="Address">The street address; null for the one in the centre's contact details.</param>
-/// <param name="Telephone">The telephone number; null for the one in the centre's contact details.</param>
+/// <param name="Address">The centre's street address; see <paramref name="Telephone"/>.</param>
+/// <param name="Telephone">
+/// The centre's telephone number. In a change, null keeps it and an empty text removes it. It is stored in the centre's profile: stored hours have one only
+/// if an earlier release wrote it there, and nobody has changed it since.
+/// </param>
 /// <param name="FirstVisit">What happens at the first visit, a step on each line; null if nobody has written it.</param>
 /// <param name="Checked">When somebody last checked all this. In a change, null keeps the current date.</param>
 [GenerateSerializer, Immutable, Alias("centre-hours")]
@@ -37,15 +41,39 @@ public sealed partial record SeasonQuestion(Season Season, DateOnly From, DateOn
 /// <param name="Hours">What the centre says.</param>
 /// <param name="Question">The season that the centre has not said anything about, from some weeks before; else null.</param>
 /// <param name="NeedsCheck">True if nobody has checked the hours for so long that the site will soon say "Ring før du kommer", or already does.</param>
+/// <param name="InProfile">The telephone number and the address in the centre's profile, each only if the hours have another; null if they agree.</param>
 [GenerateSerializer, Immutable, Alias("hours-view")]
-public sealed partial record HoursView(long Version, CentreHours Hours, SeasonQuestion? Question, bool NeedsCheck);
+public sealed partial record HoursView(long Version, CentreHours Hours, SeasonQuestion? Question, bool NeedsCheck, CentreContact? InProfile = null);
+
+/// <summary>The news that a centre's profile has another telephone number or address.</summary>
+/// <param name="CentreVersion">The version of the centre that has them.</param>
+/// <param name="Telephone">True if the telephone number has changed.</param>
+/// <param name="Address">True if the address has changed.</param>
+[GenerateSerializer, Immutable, Alias("contact-changed")]
+public sealed partial record ContactChanged(long CentreVersion, bool Telephone, bool Address);
 
 /// <summary>A centre's opening hours, and what people need to know before they visit it. Keyed by <see cref="OrganisationId"/>.</summary>
 [Alias("hours"), GrainKey<OrganisationId>('o')]
 public interface IHoursGrain : IActsWhenDue
 {
-    /// <summary>Writes the hours. For the centre's editors. Idempotent. Earlier texts are erased, because they may contain personal data.</summary>
+    /// <summary>
+    /// Writes the hours, and a new telephone number or address into the centre's profile. For the centre's editors. Idempotent. Earlier texts are erased,
+    /// because they may contain personal data.
+    /// </summary>
     [Alias("put")] Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation);
+
+    /// <summary>
+    /// Adds days that differ, so that it has an effect on them. For the centre's editors. Idempotent. Two refusals are questions: <c>weekly.closed_days</c>
+    /// is answered with <see cref="WeeklyException.OnClosedDays"/>, and <c>weekly.overlap</c>, whose elements are the other exceptions, with
+    /// <paramref name="overlap"/>.
+    /// </summary>
+    [Alias("add-exception")] Task<Outcome<HoursView>> AddException(Command command, WeeklyException exception, Overlap overlap, CancellationToken cancellation);
+
+    /// <summary>Makes a telephone number or address the centre's only one, in the profile and the hours. For its editors. Idempotent.</summary>
+    [Alias("settle-contact")] Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation);
+
+    /// <summary>Called by the centre after its telephone number or address has changed. Safe to repeat.</summary>
+    [Alias("follow-contact")] Task FollowContact(ContactChanged changed, CancellationToken cancellation);
 
     /// <summary>Confirms that all of it is still right today. For the centre's editors. Idempotent.</summary>
     [Alias("check")] Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation);

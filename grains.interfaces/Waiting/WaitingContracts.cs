@@ -44,7 +44,7 @@ public sealed partial record WaitingTask(
         { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } => $"aktiviteter/{activity}/folk",
         { Activity: { } activity } => $"aktiviteter/{activity}",
         { Offering: { } offering } => $"tilbud/{offering}",
-        { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason } => "apningstider",
+        { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } => "apningstider",
         _ => "kilder",
     };
 
@@ -129,6 +129,9 @@ public static class WaitingTypes
     /// <summary>Confirm the opening hours, which nobody has checked for long.</summary>
     public const string HoursUnchecked = "hours.unchecked";
 
+    /// <summary>Say which of two stored telephone numbers or addresses is right.</summary>
+    public const string HoursContact = "hours.contact";
+
     /// <summary>Confirm an offering, which nobody has checked for long.</summary>
     public const string OfferingUnchecked = "offering.unchecked";
 
@@ -141,7 +144,8 @@ public static class WaitingTypes
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
-        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped];
+        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
+        HoursContact];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -86,6 +86,19 @@ public sealed partial record WeeklyException(
     public bool Covers(DateOnly day) => Date <= day && day <= Last;
 }
 
+/// <summary>What becomes of exceptions for fewer days, which would apply instead of a new one.</summary>
+public enum Overlap
+{
+    /// <summary>The new one is refused, so that its author can choose.</summary>
+    Ask,
+
+    /// <summary>They give up the days of the new one.</summary>
+    Replace,
+
+    /// <summary>They stay.</summary>
+    Keep,
+}
+
 /// <summary>
 /// Times that return each week: opening hours, and what is on every week. Dates are computed from them; only exceptions are stored. All of it is Norwegian
 /// local time.

@@ -57,6 +57,18 @@ internal sealed record Centre
             Language = profile.Language ?? Profile?.Language,
         });
 
+    /// <summary>Changes the telephone number or the address, and nothing else.</summary>
+    public Decision<CentreEvent> ChangeContact(Caller by, OrganisationId id, ContactChange change)
+    {
+        static string? Changed(string? sent, string? stored) => sent is null ? stored : sent.Length > 0 ? sent : null;
+        var before = Profile?.Contact ?? CentreContact.None;
+        var after = before with { Telephone = Changed(change.Telephone, before.Telephone), Address = Changed(change.Address, before.Address) };
+        return Profile is null ? CentreRefusals.NotFound
+            : !by.MayEditFor(id) ? CentreRefusals.NotAnEditor
+            : after == before ? Decision.AlreadySo
+            : new CentreChanged(Profile with { Contact = after == CentreContact.None ? null : after });
+    }
+
     private Decision<CentreEvent> Write(Caller by, OrganisationId id, CentreProfile profile) => Profile switch
     {
         null when !by.IsOperator => CentreRefusals.NotTheOperator,
@@ -162,6 +174,10 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
         "profile.contact", "reason");
 
     public int SnapshotForm => 1;
+
+    public bool HasOutbox => true;
+
+    public string? MessageFor(Centre before, Centre after) => ContactOutbox.MessageFor(before.Profile, after.Profile);
 
     public Centre With(Centre state, CentreEvent change) => state.With(change);
 

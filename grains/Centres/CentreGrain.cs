@@ -3,6 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -13,16 +14,35 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Centres;
 
 [GrainType("centre")]
-internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, TimeProvider clock) : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
+internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, ContactOutbox outbox, TimeProvider clock)
+    : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
     private const int MostSources = 1000;
 
     private OrganisationId Id => new(IdText);
 
-    public async Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation) =>
-        profile.Picture is { Value.Length: > 0 } picture && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id
-            ? CentreRefusals.NoSuchPicture
-        : (await Record(command, it => it.Put(command.By, Id, profile), AppendExtras.None, cancellation)).Select(View);
+    public async Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation)
+    {
+        if (profile.Picture is { Value.Length: > 0 } picture && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id)
+        {
+            return CentreRefusals.NoSuchPicture;
+        }
+
+        var outcome = await Record(command, it => it.Put(command.By, Id, profile), AppendExtras.None, cancellation);
+        await outbox.DispatchSoon(Id, Journal, cancellation);
+        return outcome.Select(View);
+    }
+
+    public async Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation)
+    {
+        var outcome = await Record(command, it => it.ChangeContact(command.By, Id, change), AppendExtras.None, cancellation);
+
+        // The opening hours are the caller, and take the message only after this call.
+        outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
+        return outcome.Select(View);
+    }
+
+    public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation)
     {
@@ -63,6 +83,12 @@ internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : 
 
     public static CentreView View(OrganisationId id, long version, Centre centre, TimeProvider clock) =>
         new(id, version, centre.Profile!, centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last, centre.Closing);
+
+    public async Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation) =>
+        (await Shown(new(("c.id =", centre.Value)), 1, cancellation)).FirstOrDefault();
+
+    public Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation) =>
+        Shown(new(("c.id >", after)), limit, cancellation);
 
     public Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation)
     {
@@ -124,6 +150,13 @@ internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : 
             Source: row.TextOrNull("source") is { } source ? new(source) : null, Update: row.TextOrNull("update_id") is { } update ? new(update) : null,
             Webhook: row.TextOrNull("webhook") is { } webhook ? new(webhook) : null),
         cancellation);
+
+    private Task<ImmutableArray<CentreView>> Shown(Conditions where, int limit, CancellationToken cancellation) => readModel.Query(
+        where.Of($"""
+            SELECT c.id AS id, c.version AS version, c.profile AS profile, c.closing AS closing, h.hours AS hours
+            FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id WHERE {where} ORDER BY c.id LIMIT {where.Value((long)limit)}
+            """),
+        row => View(row).ShownWith(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null), cancellation);
 
     private CentreView View(IRow row) => View(new(row.Text("id")), row.Long("version"),
         new()

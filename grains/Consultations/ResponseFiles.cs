@@ -55,7 +55,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
     private async Task<ResponseSender> Sender(JointResponse of, ResponseContact? contact, CancellationToken cancellation)
     {
-        var centre = IsLeadNamed(of) ? (await grains.Centre(of.Lead).Get(cancellation)).Value?.Profile.Contact : null;
+        var centre = IsLeadNamed(of) ? (await grains.CentreQueries.Shown(of.Lead, cancellation))?.Profile.Contact : null;
         return new(centre?.Address ?? "", contact?.Name ?? "", contact?.Telephone ?? centre?.Telephone ?? "", contact?.Email ?? centre?.Email ?? "");
     }
 

@@ -89,6 +89,10 @@ internal sealed record Offering
             : new OfferingWritten(Owner, complete, now);
     }
 
+    /// <summary>The same where the series may be another, which dates with times of their own follow.</summary>
+    public Decision<OfferingEvent> ChangeSeries(Caller by, OfferingFacts facts, DateTimeOffset now) =>
+        Change(by, facts with { Times = facts.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now)) }, now);
+
     /// <summary>Moves it to another state. What has ended stays so, because its page has told everybody.</summary>
     public Decision<OfferingEvent> Move(Caller by, OfferingState to, DateTimeOffset now) =>
         State == to && Facts is not null && by.MayEditFor(Owner) ? Decision.AlreadySo

@@ -32,7 +32,15 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
 
     public async Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation) =>
         await Current(cancellation) is not { } it ? OfferingRefusals.NotFound
-            : await Write(command, it.State.Owner, facts, (now, hashed) => now.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
+            : await Write(command, it.State.Owner, facts, (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()), cancellation);
+
+    public async Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation) =>
+        await Seen(command.By, cancellation) is not { } stored ? OfferingRefusals.NotFound
+            : await Change(command, facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } }, cancellation);
+
+    public async Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation) =>
+        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound
+            : await ChangeDate(command, facts.Times.WithTime(date, time), cancellation);
 
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation) =>
         to == OfferingState.Published && Journal.Durable.State is { Facts: not null, Owner: var owner } && await GrainFactory.IsClosed(owner, cancellation)
@@ -46,8 +54,9 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
             return OfferingRefusals.NotFound;
         }
 
-        return date.Times.IsEmpty && !date.AsUsual && facts.Times.Usual(date.Date).IsEmpty ? OfferingRefusals.NotOnThen
-            : await Change(command, facts with { Times = facts.Times.With(date) }, cancellation);
+        return date.IsClosing && !facts.Times.CanCancel(date.Date) ? OfferingRefusals.NotOnThen : await Write(
+            command, Journal.Durable.State.Owner, facts with { Times = facts.Times.With(date) },
+            (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
     }
 
     public async Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation) =>

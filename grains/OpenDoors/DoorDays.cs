@@ -118,9 +118,12 @@ internal static class DoorDays
     {
         var day = week.On(date);
         var name = day.Holiday ?? (IsLeftOpen(week, date) ? PublicHolidays.EveOn(date) : null);
-        var isUncertain = IsLeftOpen(week, date) || (day.Exception is null && (week.Times.IsEmpty || !week.Applies(date)));
+
+        // Other times for several days say nothing about those that they leave closed.
+        var exception = day is { Times.IsEmpty: true, Exception.Times.IsEmpty: false } ? null : day.Exception;
+        var isUncertain = IsLeftOpen(week, date) || (exception is null or { AsUsual: true } && (week.Times.IsEmpty || !week.Applies(date)));
         var openings = isUncertain ? [] : day.Times.Select(it => OpeningOf(date, it));
-        return day.Exception?.Reason is { } reason ? new(date, [.. openings], reason) : new(date, [.. openings], name?.Bokmal, name?.Nynorsk, isUncertain);
+        return exception?.Reason is { } reason ? new(date, [.. openings], reason) : new(date, [.. openings], name?.Bokmal, name?.Nynorsk, isUncertain);
     }
 
     private static Opening OpeningOf(DateOnly date, TimeOfDay time)

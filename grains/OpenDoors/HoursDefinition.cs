@@ -28,6 +28,7 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
     {
         HoursWritten => $"wrote the opening hours of {id}",
         HoursChecked => $"checked the opening hours of {id}",
+        HoursFollowed => $"gave the opening hours of {id} the centre's telephone number or address",
         HoursTidied => $"forgot past exceptions of the opening hours of {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };

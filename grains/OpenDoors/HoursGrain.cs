@@ -10,7 +10,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.OpenDoors;
 
 [GrainType("hours")]
-internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEventStore store, TimeProvider clock)
+internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEventStore store, IReadModel readModel, TimeProvider clock)
     : ScheduledGrain<OpeningHours, HoursEvent>(journal, clock), IHoursGrain
 {
     private OrganisationId Id => new(IdText);
@@ -34,11 +34,41 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         }
 
         var (texts, hashed) = (HoursTexts.Of(hours), HoursTexts.Hashed(hours));
+        var contact = await ChangeContact(command, hours, it => it.Put(command.By, Id, hashed, today), cancellation);
+        if (contact?.Refusal is { } refusal)
+        {
+            ForgetIfUnknown();
+            return refusal;
+        }
+
         var outcome = await Record(
-            command, it => it.Put(command.By, Id, hashed, today),
+            command, it => it.Put(command.By, Id, hashed, today, contact?.Value),
             AppendExtras.None with { Texts = texts, Personal = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))] }, cancellation);
         return await outcome.Then(it => View(it, cancellation));
     }
+
+    public async Task<Outcome<HoursView>> AddException(Command command, WeeklyException exception, Overlap overlap, CancellationToken cancellation)
+    {
+        var hours = await Current(cancellation) is { } it
+            ? await HoursTexts.Read(store, Journal.Stream, it.State.Hours!, cancellation) : new(WeeklyTimes.None, Visits.WalkIn);
+        var week = hours.Week.Add(exception, overlap, Today);
+        return week.Succeeded ? await Put(command, hours with { Week = week.Value }, cancellation) : week.Refusal;
+    }
+
+    public async Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation)
+    {
+        var centre = await GrainFactory.Centre(Id).ChangeContact(ContactStep(command), right, cancellation);
+        if (centre.Succeeded && right != ContactChange.None)
+        {
+            await Record(command, it => it.Follow(right.MadeIn(centre.Value.Version)), AppendExtras.Silent, cancellation);
+        }
+
+        ForgetIfUnknown();
+        return centre;
+    }
+
+    public Task FollowContact(ContactChanged changed, CancellationToken cancellation) =>
+        Record(new(Caller.System, $"hours:{Id}:follow@{changed.CentreVersion}", ""), it => it.Follow(changed), AppendExtras.Silent, cancellation);
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {
@@ -59,9 +89,44 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
             AppendExtras.None with { Personal = [ErasedTexts.EraseOthers(Journal.Stream, kept)] }, cancellation);
     }
 
+    /// <summary>
+    /// Writes a new telephone number or address into the centre's profile, unless the hours that come with it will be refused. Null if there is none, or if
+    /// the command was carried out before: repeating it must not undo a later change.
+    /// </summary>
+    private async Task<Outcome<ContactChanged>?> ChangeContact(
+        Command command, CentreHours sent, Func<OpeningHours, Decision<HoursEvent>> decide, CancellationToken cancellation)
+    {
+        if (sent is { Telephone: null, Address: null })
+        {
+            return null;
+        }
+
+        await Journal.Refresh(cancellation);
+        var (state, version) = Journal.Durable;
+        var change = HoursContact.ChangeIn(sent, HoursContact.Shown(state.Hours, await ProfileContact(cancellation)));
+        if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
+        {
+            return null;
+        }
+
+        return (decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal ? refusal
+            : (await GrainFactory.Centre(Id).ChangeContact(ContactStep(command), change, cancellation)).Select(it => change.MadeIn(it.Version));
+    }
+
+    private static Command ContactStep(Command of) => of with { Id = $"{of.Id}:contact", Expected = null };
+
+    /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>
+    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation) => (await readModel.Query(
+        $"SELECT profile FROM centre_row WHERE id = {IdText}", row => JournalJson.Read<CentreProfile>(row.Text("profile")), cancellation))
+        .FirstOrDefault()?.Contact;
+
     private async Task<HoursView> View(Versioned<OpeningHours> of, CancellationToken cancellation)
     {
         var hours = await HoursTexts.Read(store, Journal.Stream, of.State.Hours!, cancellation);
-        return new(of.Version, hours, Seasons.Question(hours, Today), DoorDays.NeedsCheck(hours, Today));
+        var profile = await ProfileContact(cancellation);
+        var shown = HoursContact.Shown(hours, profile);
+        return new(
+            of.Version, hours with { Telephone = shown.Telephone, Address = shown.Address }, Seasons.Question(hours, Today), DoorDays.NeedsCheck(hours, Today),
+            HoursContact.InProfile(hours, profile));
     }
 }

@@ -25,7 +25,7 @@ internal static class HoursSummary
         }
 
         var isChecked = hours.Checked is { } on && today.DayNumber - on.DayNumber < DoorDays.DaysUntilUnchecked && !(today > hours.Week.Until);
-        var times = string.Join(", ", hours.Week.Times.Select(it => $"{Days(it)} kl. {Time(it.Starts)}–{Time(it.Ends)}"));
+        var times = string.Join(", ", hours.Week.Times.Select(it => $"{Days(it)} {Times(it)}"));
         return !isChecked ? RingFirst : $"{char.ToUpperInvariant(times[0])}{times[1..]}{(hours.Visits == Visits.RingFirst ? $". {RingFirst}" : "")}";
     }
 
@@ -38,6 +38,11 @@ internal static class HoursSummary
             : names[days[0]];
         return $"{rhythm}{listed}{(time.OfMonth is null ? "" : " i måneden")}";
     }
+
+    private static string Times(WeeklyTime time) =>
+        time.Ends != TimeOnly.MinValue ? $"kl. {Time(time.Starts)}–{Time(time.Ends)}"
+        : time.Starts == TimeOnly.MinValue ? "hele døgnet"
+        : $"kl. {Time(time.Starts)}–24";
 
     private static string Time(TimeOnly time) => time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 }

@@ -16,6 +16,11 @@ internal static class HoursTasks
             yield return new(WaitingTypes.HoursInSeason, Title(question), NoonOf(question.From.AddDays(-1)));
         }
 
+        if (hours.InProfile is { } other)
+        {
+            yield return new(WaitingTypes.HoursContact, other.Telephone is null ? "To adresser" : "To telefonnummer", null);
+        }
+
         if (hours.NeedsCheck)
         {
             yield return new(

@@ -11,10 +11,15 @@ namespace NetworkBackend.OpenDoors;
 [JsonDerivedType(typeof(HoursWritten), "hours.written")]
 [JsonDerivedType(typeof(HoursChecked), "hours.checked")]
 [JsonDerivedType(typeof(HoursTidied), "hours.tidied")]
+[JsonDerivedType(typeof(HoursFollowed), "hours.followed")]
 internal abstract record HoursEvent;
 
 /// <param name="Hours">The hours, with the hashes of texts that people wrote instead of these texts; see <see cref="HoursTexts"/>.</param>
-internal sealed record HoursWritten(CentreHours Hours) : HoursEvent;
+/// <param name="CentreVersion">The version of the centre that got a telephone number or address with these hours; null if they changed neither.</param>
+internal sealed record HoursWritten(CentreHours Hours, long? CentreVersion = null) : HoursEvent;
+
+/// <param name="Changed">What the centre's profile has anew. The hours show it from now on.</param>
+internal sealed record HoursFollowed(ContactChanged Changed) : HoursEvent;
 
 /// <param name="On">The day on which somebody confirmed that they are right.</param>
 internal sealed record HoursChecked(DateOnly On) : HoursEvent;
@@ -30,16 +35,29 @@ internal sealed record OpeningHours
     /// <summary>The hours, with hashes instead of texts; null if nobody has written them.</summary>
     public CentreHours? Hours { get; init; }
 
+    /// <summary>The latest version of the centre whose new telephone number or address the version of the hours accounts for.</summary>
+    public long CentreVersion { get; init; }
+
     /// <summary>Replaces the hours. Changing them is not checking them: the date stays, unless a newer one is given.</summary>
-    public Decision<HoursEvent> Put(Caller by, OrganisationId centre, CentreHours hours, DateOnly today)
+    /// <param name="by">The caller.</param>
+    /// <param name="centre">The centre.</param>
+    /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
+    /// <param name="today">The current day.</param>
+    /// <param name="contact">What they have changed in the centre's profile; null for nothing.</param>
+    public Decision<HoursEvent> Put(Caller by, OrganisationId centre, CentreHours hours, DateOnly today, ContactChanged? contact = null)
     {
-        var complete = hours with { Checked = hours.Checked ?? Hours?.Checked };
+        var kept = contact is null ? Hours : Hours?.Following(contact);
+        var complete = hours with { Checked = hours.Checked ?? Hours?.Checked, Telephone = kept?.Telephone, Address = kept?.Address };
         return !by.MayEditFor(centre) ? HoursRefusals.NotAnEditor
             : complete.Week.Error() is { } wrong ? wrong
             : complete.Checked > today ? HoursRefusals.CheckedLater
-            : complete == Hours ? Decision.AlreadySo
-            : new HoursWritten(complete);
+            : complete == Hours && !(contact?.CentreVersion > CentreVersion) ? Decision.AlreadySo
+            : new HoursWritten(complete, contact?.CentreVersion);
     }
+
+    /// <summary>Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.</summary>
+    public Decision<HoursEvent> Follow(ContactChanged changed) =>
+        Hours is null || (changed.CentreVersion <= CentreVersion && Hours.Following(changed) == Hours) ? Decision.AlreadySo : new HoursFollowed(changed);
 
     /// <summary>Confirms that all of it is right today.</summary>
     public Decision<HoursEvent> Check(Caller by, OrganisationId centre, DateOnly today) =>
@@ -54,7 +72,8 @@ internal sealed record OpeningHours
 
     public OpeningHours With(HoursEvent change) => change switch
     {
-        HoursWritten it => this with { Hours = it.Hours },
+        HoursWritten it => this with { Hours = it.Hours, CentreVersion = Math.Max(CentreVersion, it.CentreVersion ?? 0) },
+        HoursFollowed it => this with { Hours = Hours!.Following(it.Changed), CentreVersion = Math.Max(CentreVersion, it.Changed.CentreVersion) },
         HoursChecked it => this with { Hours = Hours! with { Checked = it.On } },
         HoursTidied it => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(it.On) } },
         _ => this,

@@ -10,6 +10,9 @@ internal static class WeeklyRules
 
     private const int LongestException = 366;
 
+    /// <summary>The calendar ends before anything could be computed from a later day.</summary>
+    private static readonly DateOnly latest = DateOnly.MaxValue.AddDays(-Furthest);
+
     /// <summary>What is wrong with the times, naming the element; null if nothing is.</summary>
     public static Refusal? Error(this WeeklyTimes times)
     {
@@ -41,11 +44,11 @@ internal static class WeeklyRules
         IsSlip(time.TimeOfDay) ? WeeklyRefusals.EndsTooEarly
         : time is { Every: not 1, OfMonth: not null } ? WeeklyRefusals.TwoRhythms
         : time.Every != 1 && times.From is null ? WeeklyRefusals.NoFirstWeek
-        : !HasDate(times with { Times = [time], Exceptions = [] }) ? WeeklyRefusals.NoDate
+        : times.From > latest || !HasDate(times with { Times = [time], Exceptions = [] }) ? WeeklyRefusals.NoDate
         : null;
 
     private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
-        exception.Last < exception.Date || exception.Last.DayNumber - exception.Date.DayNumber > LongestException ? WeeklyRefusals.ExceptionDays
+        exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > LongestException || exception.Last > latest ? WeeklyRefusals.ExceptionDays
         : exception.Times.Any(IsSlip) ? WeeklyRefusals.ExceptionEndsTooEarly
         : exception.AsUsual && !exception.Times.IsEmpty ? WeeklyRefusals.ExceptionBoth
         : earlier.Any(it => (it.Date, it.Last) == (exception.Date, exception.Last)) ? WeeklyRefusals.ExceptionTwice
@@ -83,4 +86,9 @@ internal static class WeeklyRefusals
         RefusalKind.Invalid, "weekly.exception_as_usual", "An exception is either `asUsual` or has `times` of its own. Remove one of them.");
     public static Refusal ExceptionTwice { get; } = new(
         RefusalKind.Invalid, "weekly.exception_twice", "Two exceptions are for the same days. Keep one of them.");
+    public static Refusal ExceptionPast { get; } = new(RefusalKind.Invalid, "weekly.exception_past", "These days have passed. Check the year.");
+    public static Refusal ClosedDays { get; } = new(
+        RefusalKind.Invalid, "weekly.closed_days", "Some of these days are closed in other weeks. Say with `onClosedDays` whether the times apply to them.");
+    public static Refusal Overlap { get; } = new(
+        RefusalKind.Invalid, "weekly.overlap", "Other exceptions would still apply to some of these days. Say whether they stay.");
 }

@@ -26,7 +26,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     }
 
     private Task<ImmutableArray<CentreView>> Centres(CancellationToken cancellation) =>
-        AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.List(null, null, null, last?.Id.Value, limit, cancellation));
+        AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation));
 
     private Task<ImmutableArray<NetworkView>> Networks(CancellationToken cancellation) =>
         AllPages.Read<NetworkView>((last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation));

@@ -26,6 +26,8 @@ internal static class DoorWords
         public string AnswersNow => words["svarer nå:", "svarer no:"];
         public string Closed => words["Stengt", "Stengt"];
         public string ClosedToday => words["Stengt i dag", "Stengt i dag"];
+        public string AroundTheClock => words["Åpent hele døgnet", "Ope heile døgnet"];
+        public string SeeOpeningHours => words["Se når det er åpent", "Sjå når det er ope"];
         public string SomebodyToTalkTo => words["Vil du snakke med noen nå?", "Vil du snakke med nokon no?"];
         public string AnswersAllDay => words["svarer hele døgnet.", "svarer heile døgnet."];
         public string DropInToday => words["Vil du innom i dag?", "Vil du innom i dag?"];
@@ -33,7 +35,7 @@ internal static class DoorWords
         /// <summary>Says what holds about a door now, e.g. "Åpent nå, til 15.30".</summary>
         public string StateOf(Door door, DateTimeOffset now) => door switch
         {
-            { State: DoorState.Open, Opening: { } opening } => $"{words["Åpent nå, til", "Ope no, til"]} {Clock(opening.Closes)}",
+            { State: DoorState.Open, Opening: { } opening } => OpenUntil(opening.Closes, words, now),
             { State: DoorState.Open } => words["Åpent nå", "Ope no"],
             { State: DoorState.OpensLater, Opening: { } opening } => $"{words["Åpner i dag kl.", "Opnar i dag kl."]}\u00a0{Clock(opening.Opens)}",
             { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } =>
@@ -50,7 +52,7 @@ internal static class DoorWords
         {
             day.IsUncertain ? words.RingFirst
                 : day.Openings.IsEmpty ? (day.Reason?.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) == true ? null : words.Closed)
-                : string.Join(" og ", day.Openings.Select(it => NorwegianDates.Clocks(it.Opens, it.Closes))),
+                : string.Join(" og ", day.Openings.Select(it => FromTo(it, words))),
             day is { Reason: { } holiday, ReasonInNynorsk: { } nynorsk } ? Lower(words[holiday, nynorsk]) : day.Reason,
         }.OfType<string>());
 
@@ -74,6 +76,27 @@ internal static class DoorWords
             return lines.ToImmutable();
         }
     }
+
+    /// <summary>Says until when a door is open. Everybody knows which day "til 2" means in the evening, but not "til 16".</summary>
+    private static string OpenUntil(DateTimeOffset closes, SiteWords words, DateTimeOffset now)
+    {
+        var (open, local) = (words["Åpent nå, til", "Ope no, til"], NorwegianDates.Local(closes));
+        return (local - NorwegianDates.Local(now).Date).TotalHours switch
+        {
+            < 24 => $"{open} {Clock(closes)}",
+            24 => $"{open} midnatt",
+            <= 30 => $"{open} {Clock(closes)} i natt",
+            < 48 => $"{open} {NorwegianDates.Soon(local, words, now)} kl.\u00a0{Clock(closes)}",
+            _ => words.AroundTheClock,
+        };
+    }
+
+    private static string FromTo(Opening opening, SiteWords words) => (Clock(opening.Opens), Clock(opening.Closes)) switch
+    {
+        ("0", "0") => words.AroundTheClock,
+        (var opens, "0") => $"{opens}–24",
+        var (opens, closes) => $"{opens}–{closes}",
+    };
 
     /// <summary>The name of a holiday within a sentence.</summary>
     private static string Lower(string name) => $"{char.ToLowerInvariant(name[0])}{name[1..]}";

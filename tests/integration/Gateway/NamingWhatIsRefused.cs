@@ -51,7 +51,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     public void names_every_code_somewhere() => Assert.Equal(
         [
             "activity.no_door_link", "activity.no_message", "auth.link_ended", "desk.other_site", "mail.no_address", "method.not_allowed",
-            "request.last_leader", "request.not_leader",
+            "request.last_leader", "request.not_leader", "weekly.closed_days", "weekly.exception_past", "weekly.overlap",
         ],
         Explanations.All.Errors.Keys.Except(endpoints.SelectMany(Answered)).Order());
 

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
@@ -47,6 +48,65 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
 
         await person.Press("Ta bort");
         Assert.DoesNotContain("«Stengt i jula»", person.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task loses_no_time_that_the_rows_cannot_show()
+    {
+        var centre = await gateway.Centre();
+        (await gateway.Operator.Send("PUT", $"/v1/centres/{centre}/hours", Client.Raw("""
+            { "visits": "walk-in", "from": "2026-01-05", "times": [
+              { "days": ["mon", "thu"], "starts": "09:00", "ends": "11:30" }, { "days": ["mon", "fri"], "starts": "12:30", "ends": "15:00" },
+              { "days": ["mon", "sat"], "starts": "18:00", "ends": "24:00" }, { "days": ["sun"], "starts": "16:00", "ends": "08:00", "overnight": true },
+              { "days": ["tue", "wed"], "starts": "20:00", "ends": "02:00", "every": 2 }] }
+            """), ("If-None-Match", "*"))).IsStatus(201);
+        var before = await Times(centre);
+        using var person = await Visitor.For(gateway, centre);
+        await person.Open($"/desk/{centre}/apningstider");
+
+        await person.Press("Lagre", ("forste", "Bare kom"));
+        Assert.Equal(before, await Times(centre));
+
+        await person.Press("Lagre", ("til-4", "14:00"), ("dag", "hverdager"), ("fra-ny", "7"), ("til-ny", "8"));
+        Assert.Equal(
+            [
+                "mon thu 09:00–11:30", "fri 12:30–14:00", "sat 18:00–00:00", "sun 16:00–08:00", "mon 12:30–15:00", "mon 18:00–00:00", "tue wed 20:00–02:00",
+                "mon tue wed thu fri 07:00–08:00",
+            ],
+            await Times(centre));
+    }
+
+    [Fact]
+    public async Task takes_a_long_night_after_a_question()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre);
+        await person.Open($"/desk/{centre}/apningstider");
+        await person.Press("Lagre", ("dag", "Friday"), ("fra-ny", "16:00"), ("til-ny", "08:00"));
+        await person.Press("Lagre", ("natt", "on"), ("dag", person.Page.QuerySelector("[name=dag] [selected]")!.GetAttribute("value")));
+        Assert.Equal(["fri 16:00–08:00"], await Times(centre));
+    }
+
+    /// <summary>6 February 2099 is a Friday.</summary>
+    [Fact]
+    public async Task asks_what_other_days_mean_and_saves_the_answer()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre);
+        await person.Open($"/desk/{centre}/apningstider");
+        await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
+
+        await person.PressEnter(("kl-fra", "12:00"), ("kl-til", "16:00"), ("dag-fra", "2099-02-06"), ("dag-til", "2099-02-08"));
+        await person.Press("Åpent alle dagene");
+        var open = Assert.Single(await Exceptions());
+        Assert.Equal((1, true), (open.GetProperty("times").GetArrayLength(), open.GetProperty("onClosedDays").GetBoolean()));
+
+        await person.Send(Answer(centre, "2099-02-01", "2099-02-28", "stengt", "Vi pusser opp"));
+        await person.Press("Nei, det nye gjelder alle dagene");
+        Assert.Equal("Vi pusser opp", Assert.Single(await Exceptions()).GetProperty("reason").GetString());
+
+        async Task<JsonElement[]> Exceptions() =>
+            [.. (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Json.GetProperty("exceptions").EnumerateArray()];
     }
 
     [Fact]

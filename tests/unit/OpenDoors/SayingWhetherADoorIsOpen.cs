@@ -67,6 +67,11 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(state, DoorDays.At(hours with { Checked = new(2026, 12, 3) }, Time(now)).State);
 
     [Fact]
+    public void believes_a_closing_without_a_check() => Assert.Equal(
+        DoorState.ClosedToday,
+        DoorDays.At(hours with { Week = hours.Week.With(new(new(2027, 3, 1), null, [])) }, Time("2027-03-01T10:00+01:00")).State);
+
+    [Fact]
     public void does_not_announce_an_opening_beyond_these_60_days() =>
         Assert.Null(DoorDays.At(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next);
 
@@ -80,6 +85,13 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Visits = Visits.RingFirst }, now).State);
         Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Week = hours.Week with { Until = new(2026, 12, 18) } }, now).State);
         Assert.Equal(DoorState.NoVisits, DoorDays.At(hours with { Visits = Visits.NoVisits }, now).State);
+    }
+
+    [Fact]
+    public void gives_the_reason_for_other_times_only_on_days_that_have_them()
+    {
+        var shorter = hours with { Week = hours.Week.With(new(new(2027, 1, 8), new(2027, 1, 10), [new(new(10, 0), new(13, 0))], Reason: "Kort dag")) };
+        Assert.Equal(["Kort dag", null, null], DoorDays.Week(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason));
     }
 
     [Fact]

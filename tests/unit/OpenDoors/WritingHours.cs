@@ -34,8 +34,22 @@ public class WritingHours
     [Fact]
     public void keeps_the_date_of_the_last_check()
     {
-        var change = Assert.Single(written.Put(editor, centre, hours with { Telephone = "62 50 97 55", Checked = null }, today).Events);
+        var change = Assert.Single(written.Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today).Events);
         Assert.Equal(hours.Checked, written.With(change).Hours!.Checked);
+    }
+
+    [Fact]
+    public void follows_each_new_telephone_number_of_the_centre_once()
+    {
+        var earlier = OpeningHours.None.With(new HoursWritten(hours with { Telephone = "61 00 00 00", Address = "Storgata 1" }));
+        ContactChanged changed = new(CentreVersion: 2, Telephone: true, Address: false);
+        var followed = earlier.With(Assert.Single(earlier.Follow(changed).Events));
+        Assert.Equal((null, "Storgata 1"), (followed.Hours!.Telephone, followed.Hours.Address));
+        Assert.Empty(followed.Follow(changed).Events);
+        Assert.Single(followed.Follow(changed with { CentreVersion = 3 }).Events);
+
+        // A message can be overtaken.
+        Assert.Single(followed.Follow(new(CentreVersion: 1, Telephone: false, Address: true)).Events);
     }
 
     [Fact]

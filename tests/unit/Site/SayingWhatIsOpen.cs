@@ -30,6 +30,20 @@ public class SayingWhatIsOpen
     public void names_the_next_day_as_people_do(string opens, string said) =>
         Assert.Equal(said, Say(door with { State = DoorState.ClosedToday, Next = new(At(opens), At(opens).AddHours(4)) }));
 
+    [Theory]
+    [InlineData("2026-12-22T00:00", "Åpent nå, til midnatt")]
+    [InlineData("2026-12-22T02:00", "Åpent nå, til 2 i natt")]
+    [InlineData("2026-12-22T16:00", "Åpent nå, til i morgen kl. 16")]
+    [InlineData("2026-12-24T00:00", "Åpent hele døgnet")]
+    public void says_on_which_day_it_closes(string closes, string said) =>
+        Assert.Equal(said, Say(door with { State = DoorState.Open, Opening = new(noon, At(closes)) }));
+
+    [Theory]
+    [InlineData("2026-12-21T18:00", "18–24")]
+    [InlineData("2026-12-21T00:00", "Åpent hele døgnet")]
+    public void names_midnight(string opens, string said) =>
+        Assert.Equal(said, SiteWords.Bokmal.HoursOf(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null)));
+
     [Fact]
     public void asks_to_ring_only_where_there_is_a_number()
     {

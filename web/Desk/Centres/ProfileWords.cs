@@ -11,6 +11,10 @@ internal static class ProfileWords
         public string WeWriteInLead => words["Nye saker begynner på dette språket.", "Nye saker byrjar på dette språket."];
         public string Centre => words["Senteret", "Senteret"];
         public string WhatYouDo => words["Hva gjør dere?", "Kva gjer de?"];
+        public string ChangeOpeningHours => words["Endre åpningstidene", "Endre opningstidene"];
+        public string TextIsNotShown => words[
+            "Nettsiden viser tidene dag for dag, ikke denne teksten. Slett den, så får andre nettsteder også de riktige tidene.",
+            "Nettsida viser tidene dag for dag, ikkje denne teksten. Slett han, så får andre nettstader òg dei rette tidene."];
         public string Region => words["Region", "Region"];
         public string OnePerLine => words["én på hver linje", "éin på kvar linje"];
     }

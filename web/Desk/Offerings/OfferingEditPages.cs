@@ -81,7 +81,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             }
 
             var offering = grains.Offering(saved.Id);
-            var done = await offering.Change(it.Command(expected: now.ExpectedBy(merged)), facts, cancellation);
+            var done = await offering.ChangeSeries(it.Command(expected: now.ExpectedBy(merged)), facts, cancellation);
             if (done.Succeeded && isPublished)
             {
                 done = await offering.Move(it.Command("publiser"), OfferingState.Published, cancellation);
@@ -89,7 +89,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
             if (done.Succeeded)
             {
-                return ToPage(it, isPublished ? "tilbud-publisert" : "lagret");
+                return ToPage(it, isPublished ? "tilbud-publisert" : HasLostDates(saved, done.Value) ? "datoer-ute" : "lagret");
             }
 
             if (SharedForms.AnswerTo(done.Refusal, merged, attempt) is { } at)
@@ -99,7 +99,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
     }
 
-    /// <summary>Cancels one date, gives it another time, or lets it be as usual again.</summary>
+    /// <summary>True if a date with its own times is off because the series has changed.</summary>
+    private static bool HasLostDates(OfferingView before, OfferingView after) =>
+        after.Facts.Times.Exceptions.Except(before.Facts.Times.Exceptions).Any(it => it.OnClosedDays == false);
+
+    /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
     private async Task<DeskResponse> ChangeDate(DeskRequest it, CancellationToken cancellation)
     {
         if (await Stored(it, cancellation) is not { Saved: { } saved } stored)
@@ -121,9 +125,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var offering = grains.Offering(saved.Id);
         var isOwn = saved.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
+        var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
         var done = answer == "angre" && isOwn ? await offering.RestoreDate(it.Command(), day, cancellation)
             : answer is "angre" or "vanlig" ? await offering.ChangeDate(it.Command(), new(day, null, [], AsUsual: true), cancellation)
-            : await offering.ChangeDate(it.Command(), new(day, null, time is null ? [] : [time], Reason: reason), cancellation);
+            : time is null ? await offering.ChangeDate(it.Command(), new(day, null, [], Reason: reason), cancellation)
+            : it.Has("ekstra") ? await offering.AddTime(it.Command(), day, time, cancellation)
+            : await offering.ChangeDate(it.Command(), new(day, null, [time], Reason: reason, DespiteClosing: goesOn), cancellation);
         return done.Succeeded ? Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", _ => "avlyst" })
             : await Page(it.At.With(done.Refusal), stored);
     }
@@ -212,7 +219,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<DeskResponse> Page(DeskContext at, OfferingForm model) => await renderer.Desk<OfferingEditPage>(at, model);
 
     private async Task<OfferingForm> New(DeskRequest it, CancellationToken cancellation) =>
-        OfferingForm.New(it.At, (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile);
+        OfferingForm.New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile);
 
     /// <summary>The centre's own offering in the path; null for those of others.</summary>
     private async Task<OfferingForm?> Stored(DeskRequest it, CancellationToken cancellation)

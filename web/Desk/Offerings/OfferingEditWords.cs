@@ -153,7 +153,7 @@ internal static class OfferingEditWords
                 null => time.Every == 1 ? days : $"{words["annenhver", "annankvar"]} {days}",
                 { } week => $"{words.Ordinal(week)} {days} {words["i måneden", "i månaden"]}",
             };
-            return $"{when} {Clock(time.Starts)}–{Clock(time.Ends)}";
+            return $"{when} {Clock(time.Starts)}–{(time.Ends == TimeOnly.MinValue ? "24" : Clock(time.Ends))}";
         }
 
         /// <summary>Says all times, e.g. "Mandager 18–20, torsdager 12–14".</summary>

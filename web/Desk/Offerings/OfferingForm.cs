@@ -116,6 +116,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
         var isOnRequest = it.Has("uten-tider") && (times.IsEmpty || !IsOnRequest);
         var (first, last) = (HoursForm.Day(it.Line("forste-dag")), HoursForm.Day(it.Line("siste-dag")));
         var isOnline = it.Has("nett");
+        var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
         var town = isOnline ? null : it.LineOrNull("sted", 100) ?? (Saved is null ? Facts.Place.Town : null);
         var error = texts.IsEmpty ? words.RefusalOf("offering.no_text")
             : hasError && !isOnRequest ? words.NoDayOrTime
@@ -140,7 +141,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
             },
             Access = Chosen<OfferingAccess>(it, "adgang", ValueOf) is [var access, ..] ? access : Facts.Access,
             Place = new(
-                town, it.LineOrNull("hus"), isOnline || it.Has("skjult") ? null : it.LineOrNull("adresse", 300), Chosen<Facility>(it, "tilgang", ValueOf)),
+                town, it.LineOrNull("hus"), movesOnline || it.Has("skjult") ? null : it.LineOrNull("adresse", 300), Chosen<Facility>(it, "tilgang", ValueOf)),
             FirstTime = it.TextOrNull("forste-gang", 2000),
 
             // The page asked whether everything is right, and this is the answer.
@@ -207,7 +208,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
     }
 
     /// <summary>The times in the form. A row without a day and without times is none.</summary>
-    private static (ImmutableArray<WeeklyTime> Times, bool HasError) TimesIn(DeskRequest it)
+    private (ImmutableArray<WeeklyTime> Times, bool HasError) TimesIn(DeskRequest it)
     {
         List<WeeklyTime> times = [];
         for (var index = 0; it.Has($"kl-fra-{index}"); index++)
@@ -219,13 +220,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved)
                 continue;
             }
 
-            if (days.IsEmpty || HoursForm.TimesIn(it, starts, ends) is not { } time)
+            if (days.IsEmpty || HoursForm.TimesIn(it, starts, ends, Facts.Times) is not { } time)
             {
                 return ([], true);
             }
 
             var rhythm = Rhythms.FirstOrDefault(one => it.Form[$"ofte-{index}"].Contains(ValueOf(one))) ?? Rhythms[0];
-            times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends });
+            times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends, Overnight = time.Overnight });
         }
 
         return ([.. times.Distinct()], false);

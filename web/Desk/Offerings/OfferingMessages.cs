@@ -16,6 +16,9 @@ internal sealed class OfferingMessages : IDeskMessages
         new("tilbud-stemmer", "Takk! Nå vet folk at det stemmer.", "Takk! No veit folk at det stemmer."),
         new("avlyst", "Avlyst denne gangen. Alle andre dager er som før.", "Avlyst denne gongen. Alle andre dagar er som før."),
         new("ny-tid", "Tiden er endret for denne ene dagen.", "Tida er endra for denne eine dagen."),
+        new("datoer-ute",
+            "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",
+            "Lagra. Datoar med eiga tid som ikkje passar med dei nye dagane, er tekne ut. Legg dei inn igjen om dei framleis gjeld."),
         new("angret", "Angret. Dagen er som vanlig igjen.", "Angra. Dagen er som vanleg igjen."),
     ];
 
@@ -39,7 +42,6 @@ internal sealed class OfferingMessages : IDeskMessages
         new("offering.not_a_member",
             "Senteret er ikke med i et av nettverkene som skal se dette.", "Senteret er ikkje med i eitt av nettverka som skal sjå dette."),
         new("weekly.period", "Siste gang er før første gang.", "Siste gong er før første gong."),
-        new("weekly.ends", "Sluttiden må være etter starttiden.", "Sluttida må vere etter starttida."),
         new("weekly.no_date",
             "Det blir ingen datoer av dette. Se på dagene, og på første og siste gang.",
             "Det blir ingen datoar av dette. Sjå på dagane, og på første og siste gong."),

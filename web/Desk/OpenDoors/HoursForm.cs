@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
@@ -15,11 +17,11 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <param name="NeedsCheck">True if somebody should confirm the hours.</param>
 public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? Question, bool NeedsCheck)
 {
-    /// <summary>The street address in the centre's contact details.</summary>
-    public string? Address { get; init; }
+    /// <summary>The telephone number and the address in the centre's profile, where the hours have others; null if they agree.</summary>
+    public CentreContact? InProfile { get; init; }
 
-    /// <summary>The telephone number in the centre's contact details.</summary>
-    public string? Telephone { get; init; }
+    /// <summary>The refusal of days that differ, if it is a question to their author.</summary>
+    public Refusal? Asked { get; init; }
 
     /// <summary>Monday to Sunday.</summary>
     internal static ImmutableArray<DayOfWeek> Days { get; } =
@@ -30,8 +32,24 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     /// <summary>The first time of a weekday that returns every week; null if it has none.</summary>
     internal WeeklyTime? TimeOn(DayOfWeek day) => Hours.Week.Times.FirstOrDefault(it => IsPlain(it) && it.Days.Contains(day));
 
-    /// <summary>The times that the seven rows do not show: a second one on a day, and those of some weeks only.</summary>
-    internal IEnumerable<WeeklyTime> Others => Hours.Week.Times.Where(it => !IsPlain(it) || !it.Days.Any(day => ReferenceEquals(TimeOn(day), it)));
+    /// <summary>The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and those of some weeks.</summary>
+    internal IEnumerable<WeeklyTime> Others => Hours.Week.Times
+        .Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(TimeOn(day), it)) }).Where(it => !it.Days.IsEmpty);
+
+    /// <summary>True if the times have a last day, or a first one that is still to come. People should ring first on other days.</summary>
+    internal bool HasPeriod(DateOnly today) => Hours.Week.Until is not null || Hours.Week.From > today;
+
+    /// <summary>The Monday of the next week, or this one, in which a new time for every second week would be; null if its author can choose.</summary>
+    internal DateOnly? FixedSecondWeek(DateOnly today)
+    {
+        if (Hours.Week.From is not { } first || (first <= today && Hours.Week.Times.All(it => it.Every == 1)))
+        {
+            return null;
+        }
+
+        var monday = MondayOf(first > today ? first : today);
+        return AreTwoWeeksApart(first, monday) ? monday : monday.AddDays(Days.Length);
+    }
 
     /// <summary>
     /// Reads the week from the form: a row for each weekday, one for all workdays that were not changed themselves, the other times, and a new one. Null if a
@@ -43,7 +61,7 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         foreach (var (index, day) in Days.Index())
         {
             var (starts, ends) = ($"{Starts}{index}", $"{Ends}{index}");
-            var isUnchanged = (Time(it.Line(starts)), Time(it.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
+            var isUnchanged = (Time(it.Line(starts)), End(it.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
             if (index < Workdays && isUnchanged && !IsEmpty(it, AllStart, AllEnd))
             {
                 (starts, ends) = (AllStart, AllEnd);
@@ -54,23 +72,27 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                 continue;
             }
 
-            if (TimesIn(it, starts, ends) is not { } time)
+            if (TimesIn(it, starts, ends, Hours.Week) is not { } time)
             {
                 return null;
             }
 
             var same = times.FindIndex(other => (other.Starts, other.Ends) == (time.Starts, time.Ends));
-            times.Add(new([.. same < 0 ? [] : times[same].Days, day], time.Starts, time.Ends));
+            times.Add(new([.. same < 0 ? [] : times[same].Days, day], time.Starts, time.Ends, Overnight: time.Overnight));
             if (same >= 0)
             {
                 times.RemoveAt(same);
             }
         }
 
-        var others = Others.Where(other => !it.Form["bort"].Contains(NameOf(other))).ToList();
-        var week = Hours.Week with { Times = [.. times, .. others], OnHolidays = it.Has("helligdag") };
+        var others = Others.Where(other => !it.Form["bort"].Contains(NameOf(other)));
+        ImmutableArray<WeeklyTime> all = [.. times, .. others];
+
+        // Times that say the same stay grouped as their author had them.
+        var week = Hours.Week with { Times = ByDay(all).SetEquals(ByDay(Hours.Week.Times)) ? Hours.Week.Times : all, OnHolidays = it.Has("helligdag") };
+        week = it.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
         return IsEmpty(it, $"{Starts}ny", $"{Ends}ny") ? week : TimesIn(it, $"{Starts}ny", $"{Ends}ny") is { } more
-            ? WithMore(week, more, it.Choice("dag", DayOfWeek.Monday), it.Text("ofte"), today) : null;
+            ? WithMore(week, more, DaysIn(it), it.Text("ofte"), today) : null;
     }
 
     /// <summary>The fields of <see cref="HoursPage"/> that have a stored value.</summary>
@@ -83,7 +105,7 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                 NorwegianDates.Capital(at.Site.Words.Of(day)), ($"{Starts}{i}", Clock(TimeOn(day)?.Starts)), ($"{Ends}{i}", Clock(TimeOn(day)?.Ends)))),
             SharedField.Ticks(words.OnHolidays, "helligdag", Hours.Week.OnHolidays ? ["on"] : [], _ => words.Yes),
             SharedField.Ticks(words.CanOneCome, "besok", [Hours.Visits.ToString()], _ => words.Of(Hours.Visits)),
-            SharedField.Line(at.Site.Words.Telephone, "telefon", Hours.Telephone ?? Telephone), SharedField.Line(words.StreetAddress, "adresse", Hours.Address ?? Address),
+            SharedField.Line(at.Site.Words.Telephone, "telefon", Hours.Telephone), SharedField.Line(words.StreetAddress, "adresse", Hours.Address),
             SharedField.Text(words.FirstVisit, "forste", Hours.FirstVisit),
         ];
     }
@@ -101,9 +123,25 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private const string AllStart = $"{Starts}alle";
     private const string AllEnd = $"{Ends}alle";
 
-    /// <summary>Reads two times of day; null if one is missing or wrong.</summary>
-    internal static TimeOfDay? TimesIn(DeskRequest it, string starts, string ends) =>
-        Time(it.Line(starts)) is { } from && Time(it.Line(ends)) is { } to && from < to ? new(from, to) : null;
+    /// <summary>The field that confirms that a time which looks like a slip ends on the next day.</summary>
+    internal const string Overnight = "natt";
+
+    /// <summary>Values beside the weekdays and the names of times.</summary>
+    internal const string OnWorkdays = "hverdager";
+    internal const string OnAllDays = "alle";
+    internal const string Period = "periode";
+
+    /// <summary>Reads two times of day; null if one is missing or wrong. A night that somebody confirmed in the stored times needs no new answer.</summary>
+    internal static TimeOfDay? TimesIn(DeskRequest it, string starts, string ends, WeeklyTimes? stored = null)
+    {
+        if (Time(it.Line(starts)) is not { } from || End(it.Line(ends)) is not { } to)
+        {
+            return null;
+        }
+
+        TimeOfDay plain = new(from, to), confirmed = new(from, to, Overnight: true);
+        return (plain.LooksLikeSlip && it.Has(Overnight)) || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true ? confirmed : plain;
+    }
 
     /// <summary>Reads a date from a field; null if it is empty or none.</summary>
     internal static DateOnly? Day(string typed) =>
@@ -114,20 +152,46 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         typed.Replace("kl", "", StringComparison.OrdinalIgnoreCase).Trim(' ', '.').Replace('.', ':'), ["HH:mm", "H:mm", "HH:mm:ss", "%H", "HHmm"],
         CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null;
 
-    private static bool IsEmpty(DeskRequest it, string starts, string ends) => it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
+    private static TimeOnly? End(string typed) => typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
+
+    internal static bool IsEmpty(DeskRequest it, string starts, string ends) => it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
 
     private static bool IsPlain(WeeklyTime time) => time is { Every: 1, OfMonth: null };
 
-    /// <summary>Adds a time. Every second week counts from the week of the first day, which is then this Monday or the one before.</summary>
-    private static WeeklyTimes WithMore(WeeklyTimes week, TimeOfDay time, DayOfWeek day, string often, DateOnly today)
+    private static HashSet<(DayOfWeek, WeeklyTime)> ByDay(IEnumerable<WeeklyTime> times) =>
+        [.. times.SelectMany(it => it.Days.Select(day => (day, it with { Days = [] })))];
+
+    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest it) => it.Text("dag") switch
+    {
+        OnWorkdays => Days[..Workdays],
+        OnAllDays => Days,
+        _ => [it.Choice("dag", DayOfWeek.Monday)],
+    };
+
+    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-Days.IndexOf(day.DayOfWeek));
+
+    private static bool AreTwoWeeksApart(DateOnly one, DateOnly other) => (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / Days.Length % 2 == 0;
+
+    /// <summary>Lets the times apply from now on. Those of every second week stay in the same weeks.</summary>
+    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today) => week with
+    {
+        Until = null,
+        From = week.From is not { } first || first <= today ? week.From
+            : week.Times.All(it => it.Every == 1) ? null
+            : MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length),
+    };
+
+    /// <summary>Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other time.</summary>
+    private WeeklyTimes WithMore(WeeklyTimes week, TimeOfDay time, ImmutableArray<DayOfWeek> days, string often, DateOnly today)
     {
         var month = Enum.TryParse<WeekOfMonth>(often, out var of) && Enum.IsDefined(of) && !char.IsAsciiDigit(often[0]) ? of : (WeekOfMonth?)null;
         var isOther = often is "denne" or "neste";
-        var monday = today.AddDays(-(((int)today.DayOfWeek + 6) % 7)).AddDays(often == "neste" ? -7 : 0);
+        var monday = FixedSecondWeek(today) ?? MondayOf(today).AddDays(often == "neste" ? Days.Length : 0);
         return week with
         {
-            Times = [.. week.Times, new([day], time.Starts, time.Ends, isOther ? 2 : 1, month)],
-            From = isOther && week.Times.All(it => it.Every == 1) ? monday : week.From,
+            Times = [.. week.Times, new(days, time.Starts, time.Ends, isOther ? 2 : 1, month, time.Overnight)],
+            From = !isOther || (week.From is { } first && AreTwoWeeksApart(first, monday)) ? week.From
+                : MondayOf(today).AddDays(AreTwoWeeksApart(today, monday) ? 0 : -Days.Length),
         };
     }
 }

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Weekly;
+using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
@@ -26,6 +28,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer) : 
         new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
             { Publishes = (it, cancellation) => Public(it, "grunn", cancellation) },
         new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
+        new("chooseContact", "POST", "/desk/{organisation}/apningstider/kontakt", Role.Editor, ChooseContact),
     ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => await Page(it.At, await Stored(it, cancellation));
@@ -42,8 +45,8 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer) : 
             var written = stored.Hours with
             {
                 Visits = merged.Choice("besok", stored.Hours.Visits),
-                Telephone = Own(merged.LineOrNull("telefon", 40), stored.Telephone),
-                Address = Own(merged.LineOrNull("adresse", 300), stored.Address),
+                Telephone = merged.Line("telefon", 40),
+                Address = merged.Line("adresse", 300),
                 FirstVisit = merged.TextOrNull("forste", 2000),
                 Checked = today,
             };
@@ -60,24 +63,41 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer) : 
 
             if (SharedForms.AnswerTo(saved.Refusal, merged, attempt) is { } at)
             {
-                return await Page(saved.Refusal.Kind == RefusalKind.Invalid ? at.With(it.At.Words.NoSuchTime) : at, stored);
+                return await Page(at, stored);
             }
         }
     }
 
-    /// <summary>Adds a day or several that differ, or removes them. What colleagues do with other days does not matter.</summary>
+    /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
     private async Task<DeskResponse> SaveException(DeskRequest it, CancellationToken cancellation)
+    {
+        if (it.Has(OtherDaysForm.Remove) || it.Has(OtherDaysForm.Widen))
+        {
+            return await ChangeException(it, cancellation);
+        }
+
+        var (exception, error) = OtherDaysForm.Read(it);
+        if (exception is null)
+        {
+            return await Page(it.At.With(error), await Stored(it, cancellation));
+        }
+
+        var saved = await grains.Hours(it.Organisation).AddException(it.Command(), exception, it.Choice(OtherDaysForm.Others, Overlap.Ask), cancellation);
+        return saved.Succeeded ? AfterSaving(it, exception)
+            : await Page(it.At.With(saved.Refusal), await Stored(it, cancellation) with { Asked = saved.Refusal });
+    }
+
+    /// <summary>Where staff go after they have saved days that differ.</summary>
+    private static DeskResponse AfterSaving(DeskRequest it, WeeklyException saved) =>
+        DeskResponse.To($"{it.At.Home}/{Path}", saved.IsClosing ? "stengt" : "lagret");
+
+    private async Task<DeskResponse> ChangeException(DeskRequest it, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
             var stored = await Stored(it, cancellation);
-            var (changed, error) = WithException(it, stored.Hours.Week);
-            if (error is not null)
-            {
-                return await Page(it.At.With(error), stored);
-            }
-
-            var saved = await grains.Hours(it.Organisation).Put(it.Command(expected: stored.Version), stored.Hours with { Week = changed! }, cancellation);
+            var changed = stored.Hours with { Week = OtherDaysForm.Changed(it, stored.Hours.Week), Telephone = null, Address = null };
+            var saved = await grains.Hours(it.Organisation).Put(it.Command(expected: stored.Version), changed, cancellation);
             if (saved.Succeeded)
             {
                 return DeskResponse.To($"{it.At.Home}/{Path}", "lagret");
@@ -85,29 +105,18 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer) : 
 
             if (saved.Refusal.Kind != RefusalKind.Stale || attempt == SharedForms.Attempts)
             {
-                return await Page(saved.Refusal.Kind == RefusalKind.Invalid ? it.At.With(it.At.Words.NoSuchTime) : it.At.With(saved.Refusal), stored);
+                return await Page(it.At.With(saved.Refusal), stored);
             }
         }
     }
 
-    private static (WeeklyTimes? Week, string? Error) WithException(DeskRequest it, WeeklyTimes week)
+    /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
+    private async Task<DeskResponse> ChooseContact(DeskRequest it, CancellationToken cancellation)
     {
-        if (it.TextOrNull("fjern")?.Split('/') is [var first, var last] && HoursForm.Day(first) is { } begins && HoursForm.Day(last) is { } ends)
-        {
-            return (week.Without(begins, ends), null);
-        }
-
-        if (HoursForm.Day(it.Line("dag-fra")) is not { } date)
-        {
-            return (null, it.At.Words.NoSuchDay);
-        }
-
-        var until = HoursForm.Day(it.Line("dag-til"));
-        var answer = it.Text("svar");
-        var times = answer == "tider" ? HoursForm.TimesIn(it, "kl-fra", "kl-til") : null;
-        return answer == "tider" && times is null ? (null, it.At.Words.NoSuchTime)
-            : (week.With(new WeeklyException(date, until == date ? null : until, times is null ? [] : [times], answer == "vanlig",
-                answer == "vanlig" ? null : it.LineOrNull("grunn"))), null);
+        ContactChange right = new(it.LineOrNull("riktig-telefon", 40), it.LineOrNull("riktig-adresse", 300));
+        var done = await grains.Hours(it.Organisation).SettleContact(it.Command(), right, cancellation);
+        return done.Succeeded ? DeskResponse.To($"{it.At.Home}/{(it.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}", "lagret")
+            : await Page(it.At.With(done.Refusal), await Stored(it, cancellation));
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
@@ -117,16 +126,16 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer) : 
         return done.Succeeded ? DeskResponse.To($"{it.At.Home}/{Path}", "lagret") : await Page(it.At.With(done.Refusal), await Stored(it, cancellation));
     }
 
-    /// <summary>What is the same in the centre's contact details stays there alone, so that it changes with them.</summary>
-    private static string? Own(string? typed, string? contact) => typed == contact ? null : typed;
-
-    /// <summary>The stored hours.</summary>
+    /// <summary>The stored hours, or what new ones begin with.</summary>
     private async Task<HoursForm> Stored(DeskRequest it, CancellationToken cancellation)
     {
+        if ((await grains.Hours(it.Organisation).Get(cancellation)).Value is { } view)
+        {
+            return new(view.Hours, view.Version, view.Question, view.NeedsCheck) { InProfile = view.InProfile };
+        }
+
         var contact = (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile.Contact;
-        return (await grains.Hours(it.Organisation).Get(cancellation)).Value is { } view
-            ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { Address = contact?.Address, Telephone = contact?.Telephone }
-            : new(new(WeeklyTimes.None, Visits.WalkIn), 0, null, false) { Address = contact?.Address, Telephone = contact?.Telephone };
+        return new(new(WeeklyTimes.None, Visits.WalkIn, contact?.Address, contact?.Telephone), 0, null, false);
     }
 
     private static DateOnly Today(DeskRequest it) => DateOnly.FromDateTime(NorwegianDates.Local(it.At.Site.Now));

@@ -10,5 +10,25 @@ internal sealed class OpenDoorsMessages : IDeskMessages
     [
         new("hours.season", "Er dere åpne disse dagene?", "Er de opne desse dagane?"),
         new("hours.unchecked", "Åpningstidene bør sjekkes", "Opningstidene bør sjekkast"),
+        new("hours.contact", "Hva er riktig?", "Kva er rett?"),
+    ];
+
+    public ImmutableArray<DeskMessage> Done => [new("stengt", "Lagret. Nettsiden sier at dere har stengt da.", "Lagra. Nettsida seier at de har stengt då.")];
+
+    public ImmutableArray<DeskMessage> Refusals =>
+    [
+        new("weekly.ends",
+            "Sluttiden må være etter starttiden. Rett tiden, eller kryss av for at det varer til neste dag.",
+            "Sluttida må vere etter starttida. Rett tida, eller kryss av for at det varer til neste dag."),
+        new("weekly.exception_ends",
+            "Sluttiden må være etter starttiden. Rett tiden, eller svar at det varer til neste dag.",
+            "Sluttida må vere etter starttida. Rett tida, eller svar at det varer til neste dag."),
+        new("weekly.exception_days",
+            "Siste dag må være etter første dag, og høyst ett år senere.", "Siste dag må vere etter første dag, og høgst eitt år seinare."),
+        new("weekly.exception_past", "Disse dagene har vært. Se på årstallet.", "Desse dagane har vore. Sjå på årstalet."),
+        new("weekly.closed_days",
+            "Ikke lagret ennå: Noen av dagene har dere ellers stengt.", "Ikkje lagra enno: Nokre av dagane har de elles stengt."),
+        new("weekly.overlap",
+            "Ikke lagret ennå: Det står noe annet om noen av dagene.", "Ikkje lagra enno: Det står noko anna om nokre av dagane."),
     ];
 }

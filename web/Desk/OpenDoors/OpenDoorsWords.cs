@@ -21,7 +21,7 @@ internal static class OpenDoorsWords
         public string EmptyIsClosed => words["En tom dag er stengt.", "Ein tom dag er stengd."];
         public string To => words["til", "til"];
         public string AlsoOpen => words["Også åpent", "Også ope"];
-        public string OneMore => words["En tid til, for eksempel en kveld", "Ei tid til, til dømes ein kveld"];
+        public string OneMore => words["En tid til, som en kveld eller etter lunsj", "Ei tid til, som ein kveld eller etter lunsj"];
         public string Weekday => words["Dag", "Dag"];
         public string HowOften => words["Hvor ofte", "Kor ofte"];
         public string TakeAway => words["Ta bort", "Ta bort"];
@@ -39,8 +39,25 @@ internal static class OpenDoorsWords
         public string AsUsual => words["Åpent som vanlig", "Ope som vanleg"];
         public string OpenFromTo => words["Åpent fra og til", "Ope frå og til"];
         public string OpenThen => words["Åpent da", "Ope då"];
-        public string NoSuchTime => words[
-            "Skriv tiden slik: 9.30. Sluttiden må være etter starttiden.", "Skriv tida slik: 9.30. Sluttida må vere etter starttida."];
+        public string NoSuchTime => words["Skriv når det begynner og slutter, slik: 9.30.", "Skriv når det byrjar og sluttar, slik: 9.30."];
+        public string AboutMidnight => words["Midnatt er 00:00. Hele døgnet er 00:00–00:00.", "Midnatt er 00:00. Heile døgnet er 00:00–00:00."];
+        public string UntilNextDay => words["Ja, det varer til neste dag", "Ja, det varer til neste dag"];
+        public string MondayToFriday => words["Mandag til fredag", "Måndag til fredag"];
+        public string EveryDayOfWeek => words["Alle dager", "Alle dagar"];
+        public string AllTheTime => words["La tidene gjelde hele tiden", "La tidene gjelde heile tida"];
+        public string AfterABreak => words["Åpent igjen etter en pause", "Ope igjen etter ein pause"];
+        public string SaveTheseDays => words["Legg inn dagene", "Legg inn dagane"];
+        public string ClosedWithTimes => words[
+            "Du har skrevet klokkeslett. Trykk «Åpent da», eller ta dem bort hvis dere har stengt.",
+            "Du har skrive klokkeslett. Trykk «Ope då», eller ta dei bort om de har stengt."];
+        public string OpenOnClosedDays => words["Har dere åpent alle disse dagene?", "Har de ope alle desse dagane?"];
+        public string OnAllTheseDays => words["Åpent alle dagene", "Ope alle dagane"];
+        public string OnlyOnOpenDays => words["Bare dager dere ellers har åpent", "Berre dagar de elles har ope"];
+        public string DoTheseStay => words["Gjelder dette fortsatt?", "Gjeld dette framleis?"];
+        public string NewOneOnAllDays => words["Nei, det nye gjelder alle dagene", "Nei, det nye gjeld alle dagane"];
+        public string TheseStay => words["Ja, behold det", "Ja, behald det"];
+        public string WhichTelephone => words["Hvilket telefonnummer er riktig?", "Kva telefonnummer er rett?"];
+        public string WhichAddress => words["Hvilken adresse er riktig?", "Kva adresse er rett?"];
         public string NoSuchDay => words["Skriv hvilken dag det gjelder.", "Skriv kva dag det gjeld."];
         public string HelpWords => words["Ord som gir hjelp i søket", "Ord som gir hjelp i søket"];
         public string HelpWordsLead => words[
@@ -60,6 +77,19 @@ internal static class OpenDoorsWords
         public string OtherWeeks => words["Annenhver uke", "Annakvar veke"];
         public string OtherWeeksWithThis => words["Annenhver uke, også denne", "Annakvar veke, også denne"];
         public string OtherWeeksWithoutThis => words["Annenhver uke, fra neste", "Annakvar veke, frå neste"];
+
+        public string OtherWeeksFrom(string monday) => words[$"Annenhver uke, fra {monday}", $"Annakvar veke, frå {monday}"];
+
+        public string TwoAreStored(string? shown) => words[
+            $"Vi har to ulike. Nettsiden viser {shown} til dere har valgt.", $"Vi har to ulike. Nettsida viser {shown} til de har valt."];
+
+        /// <summary>Says from which day and until which the times apply.</summary>
+        public string OnlyInPeriod(string? first, string? last)
+        {
+            var days = $"{(first is null ? "" : words[$" fra {first}", $" frå {first}"])}{(last is null ? "" : $" til {last}")}";
+            return words[
+                $"Tidene gjelder bare{days}. Ellers står det «Ring før du kommer».", $"Tidene gjeld berre{days}. Elles står det «Ring før du kjem»."];
+        }
 
         public string Of(Visits visits) => visits switch
         {

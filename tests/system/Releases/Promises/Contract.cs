@@ -183,10 +183,13 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         has.Words is null ? [] : had.Words is null ? [$"{at} takes only some words now"]
             : had.Words.Except(has.Words).Select(it => $"{at} may not be {it} any more");
 
+    /// <summary>True for the same pattern, also with further alternatives after it.</summary>
+    private static bool Includes(string pattern, string? earlier) => earlier is not null && $"{pattern}|".StartsWith($"{earlier}|", StringComparison.Ordinal);
+
     private static IEnumerable<string> OfLimits(Shape had, Shape has, string at) =>
     [
         .. had.Format != has.Format && has.Format is not null ? new[] { $"{at} is {has.Format} now" } : [],
-        .. had.Pattern != has.Pattern && has.Pattern is not null ? new[] { $"{at} has to match {has.Pattern} now" } : [],
+        .. has.Pattern is not null && !Includes(has.Pattern, had.Pattern) ? new[] { $"{at} has to match {has.Pattern} now" } : [],
         .. from limit in has.Greatest
             where !(had.Greatest.TryGetValue(limit.Key, out var was) && was <= limit.Value) select $"{at} has a {limit.Key} of {limit.Value} now",
         .. from limit in has.Least where limit.Value > had.Least.GetValueOrDefault(limit.Key, decimal.MinValue)

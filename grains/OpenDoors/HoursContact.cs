@@ -1,0 +1,49 @@
+using NetworkBackend.Centres;
+
+namespace NetworkBackend.OpenDoors;
+
+/// <summary>
+/// A centre's one telephone number and one address, as its opening hours show and change them. The profile owns both. Hours from an earlier release may
+/// have their own, which are shown until somebody changes or confirms one (ADR 47). Pure.
+/// </summary>
+internal static class HoursContact
+{
+    /// <summary>The contact details that people see.</summary>
+    public static CentreContact Shown(CentreHours? stored, CentreContact? profile) =>
+        (profile ?? CentreContact.None) with { Telephone = stored?.Telephone ?? profile?.Telephone, Address = stored?.Address ?? profile?.Address };
+
+    /// <summary>What hours that were sent change: nothing that is left out, or sent back as it is shown.</summary>
+    public static ContactChange ChangeIn(CentreHours sent, CentreContact shown) =>
+        new(Differs(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null, Differs(sent.Address, shown.Address ?? "") ? sent.Address : null);
+
+    /// <summary>What the profile has where the hours have something else; null if they agree.</summary>
+    public static CentreContact? InProfile(CentreHours stored, CentreContact? profile)
+    {
+        CentreContact other = new(Telephone: Other(profile?.Telephone, stored.Telephone), Address: Other(profile?.Address, stored.Address));
+        return other == CentreContact.None ? null : other;
+    }
+
+    /// <summary>The same hours without their own value of what the profile has anew.</summary>
+    public static CentreHours Following(this CentreHours stored, ContactChanged changed) =>
+        stored with { Telephone = changed.Telephone ? null : stored.Telephone, Address = changed.Address ? null : stored.Address };
+
+    /// <summary>The news of a change that the centre has made.</summary>
+    public static ContactChanged MadeIn(this ContactChange change, long centreVersion) =>
+        new(centreVersion, Telephone: change.Telephone is not null, Address: change.Address is not null);
+
+    /// <summary>The centre as pages show it. A text about its opening hours could contradict the weekly times, which somebody checks.</summary>
+    public static CentreView ShownWith(this CentreView centre, CentreHours? hours)
+    {
+        var hasTimes = hours is { Week.Times.IsEmpty: false };
+        var contact = Shown(hours, centre.Profile.Contact) with { OpeningHours = hasTimes ? null : centre.Profile.Contact?.OpeningHours };
+        return centre with
+        {
+            Profile = centre.Profile with { Contact = contact == CentreContact.None ? null : contact },
+            HasHours = hasTimes && hours?.Visits != Visits.NoVisits,
+        };
+    }
+
+    private static string? Other(string? inProfile, string? inHours) => !string.IsNullOrWhiteSpace(inProfile) && Differs(inHours, inProfile) ? inProfile : null;
+
+    private static bool Differs(string? text, string other) => text is not null && text.Trim() != other.Trim();
+}

@@ -1,0 +1,65 @@
+using System.Text.Json.Nodes;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Offerings;
+
+/// <summary>A group on Tuesdays, which goes on in a closed centre on 3 February 2099 and begins later on the 10th.</summary>
+[Collection("gateway")]
+public class ReplacingAnOffering(RunningGateway gateway)
+{
+    private static readonly (string, string) any = ("If-Match", "*");
+
+    [Fact]
+    public async Task takes_back_what_it_returned_but_no_other_state()
+    {
+        var (_, path) = await Created();
+        var read = await gateway.Operator.Get(path);
+        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag);
+
+        var paused = JsonNode.Parse(read.Body)!;
+        paused["state"] = "paused";
+        Assert.Equal("$.state", Assert.Single((await gateway.Operator.Put(path, paused, any)).IsStatus(400).Json.GetProperty("errors").EnumerateObject()).Name);
+    }
+
+    [Fact]
+    public async Task keeps_exceptions_unless_it_has_the_field()
+    {
+        var (_, path) = await Created();
+        var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!.AsObject();
+        var exceptions = body["exceptions"]!.ToJsonString();
+        body.Remove("exceptions");
+        body["price"] = "20 kroner";
+        Assert.Equal(exceptions, JsonNode.Parse((await gateway.Operator.Put(path, body, any)).IsStatus(200).Body)!["exceptions"]!.ToJsonString());
+
+        body["exceptions"] = new JsonArray();
+        Assert.Equal(0, (await gateway.Operator.Put(path, body, any)).IsStatus(200).Json.GetProperty("exceptions").GetArrayLength());
+    }
+
+    [Fact]
+    public async Task says_at_the_desk_that_a_changed_date_is_off_with_its_series()
+    {
+        var (centre, path) = await Created();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/tilbud/{path.Split('/')[^1]}");
+
+        await kari.Press("Lagre", ("dag-0", "onsdag"));
+
+        Assert.Contains("er tatt ut", kari.Text, StringComparison.Ordinal);
+        var exceptions = (await gateway.Operator.Get(path)).Json.GetProperty("exceptions");
+        Assert.Equal((true, false), (exceptions[0].GetProperty("despiteClosing").GetBoolean(), exceptions[1].GetProperty("onClosedDays").GetBoolean()));
+    }
+
+    private async Task<(string Centre, string Path)> Created()
+    {
+        var centre = await gateway.Centre();
+        var made = await gateway.Operator.Send("POST", "/v1/offerings", Client.Raw($$"""
+            { "owner": "{{centre}}", "kind": "drop-in", "access": "walk-in", "town": "Hamar", "texts": [{ "language": "nb", "title": "Kafé", "body": "" }],
+              "times": [{ "days": ["tue"], "starts": "18:00", "ends": "20:00" }],
+              "exceptions": [
+                { "date": "2099-02-03", "asUsual": true, "despiteClosing": true },
+                { "date": "2099-02-10", "times": [{ "starts": "19:00", "ends": "24:00" }], "reason": "Sent" }] }
+            """));
+        return (centre, $"/v1/offerings/{made.IsStatus(201).Text("id")}");
+    }
+}

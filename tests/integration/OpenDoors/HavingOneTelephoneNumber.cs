@@ -1,0 +1,159 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.OpenDoors;
+
+[Collection("gateway")]
+public class HavingOneTelephoneNumber(RunningGateway gateway)
+{
+    private const string First = "61 11 11 11", Second = "62 22 22 22", Third = "63 33 33 33";
+
+    private static readonly (string, string) create = ("If-None-Match", "*"), any = ("If-Match", "*");
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task changes_it_in_both_resources_through_either()
+    {
+        var centre = await NewCentre();
+        var editor = await gateway.KeyFor(centre, "editor");
+        var written = (await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)).IsStatus(201);
+        Assert.Equal((Second, Second), await Numbers(centre));
+
+        // The centre's message about this change makes no new version.
+        Assert.True(await Grains.Centre(new(centre)).Tell(CancellationToken.None));
+        (await editor.Put(HoursOf(centre), new { visits = "ring-first" }, ("If-Match", written.Tag!))).IsStatus(200);
+        Assert.Equal((Second, Second), await Numbers(centre));
+
+        var read = await gateway.Public.Get(HoursOf(centre));
+        await PutCentre(centre, Third, any);
+        Assert.Equal((Third, Third), await Numbers(centre));
+        (await editor.Put(HoursOf(centre), read.Json, ("If-Match", read.Tag!))).IsProblem(412, "precondition.failed");
+        Assert.Equal((Third, Third), await Numbers(centre));
+    }
+
+    [Fact]
+    public async Task keeps_it_when_the_hours_are_refused_or_repeated()
+    {
+        var centre = await NewCentre();
+        var key = ("Idempotency-Key", gateway.Name("key"));
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)).IsStatus(201);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second, @checked = "2099-01-01" }, any)).IsStatus(422);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = "Kari" }, any)).IsStatus(400);
+        Assert.Equal((First, First), await Numbers(centre));
+
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)).IsStatus(200);
+        await PutCentre(centre, Third, any);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)).IsStatus(200);
+        Assert.Equal((Third, Third), await Numbers(centre));
+    }
+
+    [Fact]
+    public async Task takes_back_any_text_that_the_desk_has_stored()
+    {
+        var centre = await NewCentre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/apningstider");
+        await kari.Press("Lagre", ("telefon", $"{First} eller {Second}"));
+        var read = await gateway.Public.Get(HoursOf(centre));
+        Assert.Equal(read.Tag, (await gateway.Operator.Put(HoursOf(centre), read.Json, any)).IsStatus(200).Tag);
+        await PutCentre(centre, First, any);
+    }
+
+    [Theory]
+    [InlineData(First)]
+    [InlineData(Second)]
+    public async Task keeps_two_stored_ones_until_the_desk_has_an_answer(string right)
+    {
+        var centre = await CentreWithTwo();
+        (await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, any)).IsStatus(200);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, any)).IsStatus(200);
+        await PutCentre(centre, First, any);
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/senteret");
+        await kari.Press("Lagre", ("om", "Vi baker."));
+        Assert.Equal((First, Second), await Numbers(centre));
+
+        await kari.Open($"/desk/{centre}");
+        await kari.Follow("To telefonnummer");
+        await kari.Press(right);
+
+        Assert.Equal((right, right), await Numbers(centre));
+        Assert.DoesNotContain("Hvilket telefonnummer", kari.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task shows_the_one_from_the_hours_and_no_text_against_the_times()
+    {
+        var centre = await CentreWithTwo();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open("/kontakt");
+        var card = kari.Page.QuerySelector($"h3 a[href$='/{centre}']")!.Closest("li")!.TextContent;
+        Assert.Contains(Second, card, StringComparison.Ordinal);
+        Assert.DoesNotContain("Stengt på mandager", card, StringComparison.Ordinal);
+
+        await kari.Open($"/desk/{centre}/senteret");
+        await kari.Press("Lagre", ("telefon", First));
+        Assert.Equal((First, First), await Numbers(centre));
+    }
+
+    /// <summary>The profile's event and its outbox message are all that was written.</summary>
+    [Fact]
+    public async Task tells_the_hours_after_a_crash()
+    {
+        var centre = await CentreWithTwo();
+        var profile = (await Grains.Centre(new(centre)).Get(CancellationToken.None)).Value!.Profile;
+        await Append<Centre, CentreEvent>(
+            new CentreDefinition(), centre, new() { Profile = profile }, 1, new CentreChanged(profile with { Contact = new(Third) }));
+
+        Assert.True(await Grains.Teller($"centre/o:{centre}").Tell(CancellationToken.None));
+
+        Assert.Equal((Third, Third), await Numbers(centre));
+    }
+
+    private static string HoursOf(string centre) => $"/v1/centres/{centre}/hours";
+
+    private async Task<string> NewCentre()
+    {
+        var centre = gateway.Name("senter");
+        await PutCentre(centre, First, create);
+        return centre;
+    }
+
+    /// <summary>A centre whose hours have a number of their own, as earlier releases stored it.</summary>
+    private async Task<string> CentreWithTwo()
+    {
+        var centre = await NewCentre();
+        CentreHours hours = new(new([new WeeklyTime([DayOfWeek.Monday], new(9, 0), new(15, 0))], []), Visits.WalkIn, Telephone: Second);
+        await Append<OpeningHours, HoursEvent>(new HoursDefinition(), centre, OpeningHours.None, 0, new HoursWritten(hours));
+        return centre;
+    }
+
+    private async Task PutCentre(string centre, string telephone, (string, string) precondition)
+    {
+        var body = new { kind = "local", name = centre, contact = new { telephone, openingHours = "Stengt på mandager" } };
+        (await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition)).IsStatus(precondition == create ? 201 : 200);
+    }
+
+    private async Task<(string? InCentre, string? InHours)> Numbers(string centre) => (
+        (await gateway.Public.Get($"/v1/centres/{centre}")).Json.GetProperty("contact").GetProperty("telephone").GetString(),
+        (await gateway.Public.Get(HoursOf(centre))).Text("telephone"));
+
+    /// <summary>Appends an event without its grain.</summary>
+    private async Task Append<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition, string centre, TState before, long version, TEvent change)
+        where TEvent : class
+    {
+        var (after, now) = (definition.With(before, change), TestClock.Now);
+        NewEvent written = new(
+            EventJson<TEvent>.NameOf(change), EventJson<TEvent>.Write(change), definition.Rows(new(centre, change, before, after, version + 1, now)));
+        Assert.IsType<AppendResult.Appended>(await gateway.Services.GetRequiredService<IEventStore>().Append(
+            new($"{definition.Name}/o:{centre}", version, [written], [], [], definition.MessageFor(before, after), null, Caller.System, now),
+            CancellationToken.None));
+    }
+}

@@ -1,0 +1,94 @@
+using System.Globalization;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.Weekly;
+
+/// <summary>5 February 2027 is a Friday. The clocks go forward on 28 March 2027, and back on 25 October 2026.</summary>
+public class PassingMidnight
+{
+    [Theory]
+    [InlineData("18:00-00:00", true)]
+    [InlineData("00:00-00:00", true)]
+    [InlineData("10:00-02:00", true)]
+    [InlineData("20:00-08:00", true)]
+    [InlineData("15:00-09:00", false)]
+    [InlineData("16:00-08:00", false)]
+    [InlineData("22:00-10:00", false)]
+    [InlineData("09:00-03:00", false)]
+    [InlineData("10:00-10:00", false)]
+    public void needs_a_confirmation_only_for_what_looks_like_a_slip(string times, bool isPlain)
+    {
+        var week = Daily(times);
+        Assert.Equal(isPlain ? null : "weekly.ends", week.Error()?.Code);
+        Assert.Null((week with { Times = [week.Times[0] with { Overnight = true }] }).Error());
+    }
+
+    [Theory]
+    [InlineData("18:00-23:00 22:00-02:00", "18:00-02:00")]
+    [InlineData("18:00-02:00 19:00-21:00", "18:00-02:00")]
+    [InlineData("00:00-02:00 22:00-02:00", "00:00-02:00 22:00-02:00")]
+    [InlineData("00:00-12:00 12:00-00:00", "00:00-00:00")]
+    [InlineData("00:00-00:00 09:00-15:00", "00:00-00:00")]
+    [InlineData("00:00-00:00 22:00-02:00", "00:00-22:00 22:00-02:00")]
+    public void joins_the_times_that_start_on_a_day(string times, string joined) =>
+        Assert.Equal(joined.Split(' ').Select(Time), Daily(times).On(new(2027, 2, 5)).Times);
+
+    [Theory]
+    [InlineData("2027-02-05", "22:00-06:00", 8)]
+    [InlineData("2027-03-27", "22:00-06:00", 7)]
+    [InlineData("2026-10-24", "22:00-06:00", 9)]
+    [InlineData("2027-03-28", "00:00-00:00", 23)]
+    [InlineData("2026-10-25", "00:00-00:00", 25)]
+    [InlineData("2027-03-28", "02:30-03:00", 0.5)]
+    public void follows_the_clocks(string day, string time, double hours)
+    {
+        var (starts, ends) = WeeklyDates.InstantsOf(DateOnly.Parse(day, CultureInfo.InvariantCulture), Time(time));
+        Assert.Equal(hours, (ends - starts).TotalHours);
+    }
+
+    [Theory]
+    [InlineData("2027-02-05T19:00", DoorState.OpensLater, "2027-02-05T20:00")]
+    [InlineData("2027-02-05T23:00", DoorState.Open, "2027-02-06T00:00")]
+    [InlineData("2027-02-06T01:59", DoorState.Open, "2027-02-06T02:00")]
+    [InlineData("2027-02-06T02:00", DoorState.HasClosed, "2027-02-07T00:00")]
+    [InlineData("2027-02-07T01:00", DoorState.ClosedToday, "2027-02-08T00:00")]
+    public void keeps_a_door_open_that_opened_yesterday(string now, DoorState state, string changesAt)
+    {
+        var week = Daily("20:00-02:00");
+        var door = DoorAt(week with { Times = [week.Times[0] with { Days = [DayOfWeek.Friday] }] }, now);
+        Assert.Equal((state, Winter(changesAt)), (door.State, door.ChangesAt));
+    }
+
+    [Fact]
+    public void closes_no_door_at_midnight_that_opens_again_then()
+    {
+        var door = DoorAt(Daily("00:00-03:00 18:00-00:00"), "2027-02-05T23:00");
+        Assert.Equal((Winter("2027-02-06T03:00"), Winter("2027-02-06T18:00")), (door.Opening!.Closes, door.Next!.Opens));
+    }
+
+    [Fact]
+    public void is_open_around_the_clock_until_a_closed_day()
+    {
+        var door = DoorAt(Daily("00:00-00:00").With(new(new(2027, 2, 8), null, [])), "2027-02-05T00:00");
+        Assert.Equal((DoorState.Open, Winter("2027-02-08T00:00"), Winter("2027-02-09T00:00")), (door.State, door.Opening!.Closes, door.Next!.Opens));
+    }
+
+    [Theory]
+    [InlineData("2026-12-31T01:00", DoorState.Open)]
+    [InlineData("2026-12-31T23:00", DoorState.RingFirst)]
+    [InlineData("2027-01-01T01:00", DoorState.RingFirst)]
+    [InlineData("2027-01-01T03:00", DoorState.ClosedToday)]
+    public void doubts_the_whole_night_of_an_eve(string now, DoorState state) => Assert.Equal(state, DoorAt(Daily("20:00-02:00"), now).State);
+
+    private static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) DoorAt(WeeklyTimes week, string now) =>
+        DoorDays.At(new(week, Visits.WalkIn, Checked: new(2026, 12, 30)), Winter(now));
+
+    private static WeeklyTimes Daily(string times) =>
+        new([.. times.Split(' ').Select(Time).Select(it => new WeeklyTime([.. Enum.GetValues<DayOfWeek>()], it.Starts, it.Ends))], []);
+
+    private static TimeOfDay Time(string text) =>
+        new(TimeOnly.Parse(text[..5], CultureInfo.InvariantCulture), TimeOnly.Parse(text[6..], CultureInfo.InvariantCulture));
+
+    private static DateTimeOffset Winter(string local) => DateTimeOffset.Parse($"{local}+01:00", CultureInfo.InvariantCulture);
+}
