@@ -45,7 +45,7 @@ public sealed partial record WaitingTask(
         { Activity: { } activity } => $"aktiviteter/{activity}",
         { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
         { Offering: { } offering } => $"tilbud/{offering}",
-        { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason } => "apningstider",
+        { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } => "apningstider",
         _ => "kilder",
     };
 
@@ -130,6 +130,9 @@ public static class WaitingTypes
     /// <summary>Confirm the opening hours, which nobody has checked for long.</summary>
     public const string HoursUnchecked = "hours.unchecked";
 
+    /// <summary>Say which of two stored telephone numbers or addresses is right.</summary>
+    public const string HoursContact = "hours.contact";
+
     /// <summary>Confirm an offering, which nobody has checked for long.</summary>
     public const string OfferingUnchecked = "offering.unchecked";
 
@@ -149,7 +152,7 @@ public static class WaitingTypes
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous];
+        PlaceUnknown, PlaceAmbiguous, HoursContact];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -19,7 +19,8 @@ internal static class DatesInClosedCentres
 
         if (planned.Exception is { AsUsual: false } changed)
         {
-            return times.With(new(day, Until: null, planned.Times, Reason: changed.Reason, DespiteClosing: goesOn));
+            var confirmed = planned.Times.Select(it => it with { Overnight = it.LooksLikeSlip });
+            return times.With(new(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn));
         }
 
         var without = times.Without(day);

@@ -28,7 +28,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
 
     private async Task<Names> Read((long, DateOnly) version, CancellationToken cancellation)
     {
-        var asked = AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.List(null, null, null, last?.Id.Value, limit, cancellation));
+        var asked = AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation));
         var members = AllPages.Read<MemberView>((last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation));
         var networks = AllPages.Read<NetworkView>((last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation));
         var centres = await asked;
