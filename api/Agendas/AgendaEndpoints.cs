@@ -35,7 +35,8 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, SiteWords Words,
         var query = new QueryReader(http);
         var (days, place, centres) = (query.Days(http, MostDays), query.Text("place"), query.Ids<OrganisationId>("centre", FeedSelections.MostCentres));
         var words = SiteWords.In(query.OneOf("lang", languages) ?? "nb");
-        return new(new AgendaFilter(days is null ? null : days with { Place = place, Centres = centres }, words, query.Page(usual: UsualItems, largest: MostItems)));
+        return new(
+            new AgendaFilter(days is null ? null : days with { Place = place, Centres = centres }, words, query.Page(usual: UsualItems, largest: MostItems)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -56,7 +57,8 @@ internal sealed class AgendaEndpoints : IEndpoints
 
     private static readonly Problem noSuchCentre = new(404, "agenda.no_such_centre", "One of these centres does not exist. `/v1/centres` has the ids of all.");
 
-    public static ApiChapter Chapter { get; } = new("Agenda", "What is on, day by day: dates of offerings and activities, and whether people can count on each.");
+    public static ApiChapter Chapter { get; } = new(
+        "Agenda", "What is on, day by day: dates of offerings and activities, and whether people can count on each.");
 
     public static void Map(ApiRoutes routes) =>
         routes.V1.MapGroup("/agenda").Under(Chapter).MapMethods("", Endpoints.Read, List).Is(AgendaOperations.ListAgenda);

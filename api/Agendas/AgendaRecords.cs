@@ -53,7 +53,8 @@ internal sealed record OccurrenceResponse(
 /// <param name="Others">Other places that may be meant, to ask which.</param>
 /// <param name="Items">The occurrences that touch the days, earliest first.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
-internal sealed record AgendaResponse(string? Place, bool Guessed, ImmutableArray<string> Others, ImmutableArray<OccurrenceResponse> Items, string? Next) : IPaged
+internal sealed record AgendaResponse(string? Place, bool Guessed, ImmutableArray<string> Others, ImmutableArray<OccurrenceResponse> Items, string? Next)
+    : IPaged
 {
     public static AgendaResponse Of(AgendaPage agenda, string? next, SiteContext at) => new(
         agenda.Place?.Name, agenda.Place?.IsGuess ?? false, agenda.Place?.Others ?? [], [.. agenda.Items.Select(it => OccurrenceResponse.Of(it, at))], next);

@@ -41,7 +41,8 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var centre = await grains.Centre(id).Get(cancellation);
         return centre.Succeeded
-            ? File(http, $"Aktiviteter: {centre.Value.Profile.Name}", id.Value, await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation), clock)
+            ? File(http, $"Aktiviteter: {centre.Value.Profile.Name}", id.Value,
+                await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation), clock)
             : centre.Refusal.ToProblem();
     }
 
@@ -49,7 +50,8 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var network = await grains.Network(id).Get(cancellation);
         return network.Succeeded
-            ? File(http, $"Aktiviteter: {network.Value.Profile.Name}", id.Value, await Read(grains, SinceLastYear(clock) with { Network = id }, cancellation), clock)
+            ? File(http, $"Aktiviteter: {network.Value.Profile.Name}", id.Value,
+                await Read(grains, SinceLastYear(clock) with { Network = id }, cancellation), clock)
             : network.Refusal.ToProblem();
     }
 
@@ -95,7 +97,8 @@ internal sealed class CalendarEndpoints : IEndpoints
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var content = CalendarFile.Of(
             new(name, $"{site}{http.Request.Path}", "nb", refresh),
-            days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock)).Select(it => On(it, (entry ?? Entry)(it.Activity!, site))));
+            days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
+                .Select(it => On(it, (entry ?? Entry)(it.Activity!, site))));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 

@@ -80,7 +80,8 @@ internal sealed record OfferingDateResponse(
 /// <param name="Items">The dates, earliest first.</param>
 /// <param name="Guessed">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
-internal sealed record OfferingDatesResponse(string? Place, ImmutableArray<string> Others, ImmutableArray<OfferingDateResponse> Items, bool Guessed, string? Next)
+internal sealed record OfferingDatesResponse(
+    string? Place, ImmutableArray<string> Others, ImmutableArray<OfferingDateResponse> Items, bool Guessed, string? Next)
     : IPaged
 {
     public static OfferingDatesResponse Of(AgendaPage agenda, string? next) =>

@@ -61,7 +61,8 @@ internal sealed class PlacedActivity
     public DateTimeOffset Ends { get; }
 
     /// <summary>The dates of an offering that it takes the place of.</summary>
-    public IEnumerable<(OfferingId, DateOnly)> StandsInFor => Offering is null || Precision != TimePrecision.Exact ? [] : Days.Select(it => (Offering.Id, it.Day));
+    public IEnumerable<(OfferingId, DateOnly)> StandsInFor =>
+        Offering is null || Precision != TimePrecision.Exact ? [] : Days.Select(it => (Offering.Id, it.Day));
 }
 
 /// <summary>One day of an activity's programme, or the whole activity.</summary>
@@ -92,7 +93,8 @@ internal static class ActivityOccurrences
 
     /// <summary>The first one has the id of the activity, and later ones their date too.</summary>
     public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) => activity.Days.Select((day, number) => Of(
-        activity, number == 0 ? activity.View.Id.Value : string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day.Day:yyyyMMdd}"), day, now));
+        activity, number == 0 ? activity.View.Id.Value : string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day.Day:yyyyMMdd}"),
+        day, now));
 
     /// <summary>The activity from its first day to its last, as one entry.</summary>
     public static Occurrence Whole(PlacedActivity activity, DateTimeOffset now) =>

@@ -49,7 +49,8 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaRows rows, Tim
         var planned = await Planned(by, centre, cancellation);
         var sources = await copy.Current(cancellation);
         var activities = planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre));
-        return [.. Agenda.Of([.. offerings.Select(sources.Placed)], activities, ImmutableHashSet<(OfferingId, DateOnly)>.Empty, new(from, until), clock.GetUtcNow())];
+        return [.. Agenda.Of(
+            [.. offerings.Select(sources.Placed)], activities, ImmutableHashSet<(OfferingId, DateOnly)>.Empty, new(from, until), clock.GetUtcNow())];
     }
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)

@@ -5,7 +5,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Writes an offering's part of the agenda as calendars have it: as rules, and all that the agenda says differently. It decides no date. Pure.</summary>
+/// <summary>
+/// Writes an offering's part of the agenda as calendars have it: as rules, and all that the agenda says differently. It decides no date. Pure.
+/// </summary>
 internal static class CalendarSeries
 {
     /// <summary>How far ahead differences are written. Calendars read the file again long before.</summary>

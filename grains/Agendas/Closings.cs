@@ -29,7 +29,8 @@ internal static class Closings
         public Occurrence Cancelled(OccurrenceCause cause, string? reason) =>
             occurrence with { State = OccurrenceState.Cancelled, Cause = cause, Reason = reason, Way = WayToJoin.NotOpen };
 
-        public Occurrence InDoubt(OccurrenceCause cause, string? reason) => occurrence with { State = OccurrenceState.RingFirst, Cause = cause, Reason = reason };
+        public Occurrence InDoubt(OccurrenceCause cause, string? reason) =>
+            occurrence with { State = OccurrenceState.RingFirst, Cause = cause, Reason = reason };
     }
 
     private static bool IsOpen(IEnumerable<TimeOfDay> times, DateOnly day, DateTimeOffset at) =>

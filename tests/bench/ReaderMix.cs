@@ -91,7 +91,8 @@ internal sealed partial class ReaderMix : IDisposable
     private async Task Centre(int number)
     {
         var contact = new { address = $"Storgata 1, {TownOf(number)}", telephone = number % 5 == 4 ? null : "62 50 00 11" };
-        await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}", new { kind = "local", name = IdOf(number), place = TownOf(number), contact }, "If-None-Match");
+        await Send(
+            HttpMethod.Put, $"/v1/centres/{IdOf(number)}", new { kind = "local", name = IdOf(number), place = TownOf(number), contact }, "If-None-Match");
         var times = new[] { new { days = weekdays, starts = "09:00", ends = number % 3 == 0 ? "22:00" : "15:30" } };
         await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}/hours", new { times, visits = "walk-in", @checked = today }, "If-None-Match");
     }

@@ -34,7 +34,8 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var centres = await asked;
         var all = centres.Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
             .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
-        return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null), await networks, all.ToImmutableDictionary());
+        return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
+            await networks, all.ToImmutableDictionary());
     }
 
     private sealed record Names(

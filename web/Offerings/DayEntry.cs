@@ -39,7 +39,8 @@ public sealed record DayEntry(string Address, string Title, string Language)
         var where = InOneLine(
             activity.Format == ActivityFormat.Digital ? at.Words.WhereYouAre : TakingPart.PlaceOf(activity, at, here),
             activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null,
-            occurrence is { Precision: not TimePrecision.Rough, LastsDays: true } ? $"{at.Words.Until} {NorwegianDates.Day(occurrence.LastMoment, at.Now)}" : null);
+            occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
+                ? $"{at.Words.Until} {NorwegianDates.Day(occurrence.LastMoment, at.Now)}" : null);
         return new(at.Links.Of(activity.Id, activity.Profile.Title), activity.Profile.Title, activity.Profile.Language)
         {
             Period = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",

@@ -67,7 +67,8 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             WithAnyTime = query.After is null,
         };
         var agenda = await grains.AgendaQueries.Read(days, query.After, PageSize, cancellation);
-        var isAnythingOn = query.After is not null || agenda.Items.Any(it => it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow));
+        var isAnythingOn = query.After is not null || agenda.Items.Any(
+            it => it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow));
         var doors = isAnythingOn ? [] : DoorsOnPages.Nearest(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
         return (await renderer.Render<WeekPage>(at, new ShownWeek(query, days, near, agenda, doors))).RightUntilChange(doors.AsSpan());
     }

@@ -66,7 +66,8 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
 
     /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>
     public async Task<string?> Event(string address) =>
-        (await Page(address)).QuerySelector("script[type='application/ld+json']") is { } script && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
+        (await Page(address)).QuerySelector("script[type='application/ld+json']") is { } script
+            && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
             ? $"{data.GetProperty("startDate")} {(data.GetProperty("eventStatus").GetString() == "https://schema.org/EventScheduled" ? "on" : "cancelled")}"
             : null;
 
@@ -84,16 +85,19 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
         var (begins, ends) = (NorwegianDates.Midnight(from.ToDateTime(default)), NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default)));
         return
         [
-            .. from found in calendar.GetOccurrences(new CalDateTime(begins.AddDays(-1).UtcDateTime)).TakeWhile(it => Instant(it.Period.StartTime) < ends.AddDays(1))
+            .. from found in calendar.GetOccurrences(new CalDateTime(begins.AddDays(-1).UtcDateTime))
+                .TakeWhile(it => Instant(it.Period.StartTime) < ends.AddDays(1))
                let entry = (CalendarEvent)found.Source
                let starts = Instant(found.Period.StartTime)
                where starts >= begins && starts < ends
                let state = entry.Status switch { "CONFIRMED" => "on", "TENTATIVE" => "ring-first", _ => "cancelled" }
-               select Entry(System.Text.RegularExpressions.Regex.Match(entry.Uid!, "(off|act)-[a-z0-9]+").Value, starts, Instant(found.Period.EffectiveEndTime!), state),
+               select Entry(System.Text.RegularExpressions.Regex.Match(entry.Uid!, "(off|act)-[a-z0-9]+").Value,
+                   starts, Instant(found.Period.EffectiveEndTime!), state),
         ];
     }
 
-    private static DateTimeOffset Instant(CalDateTime time) => time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
+    private static DateTimeOffset Instant(CalDateTime time) =>
+        time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
 
     private static string Row(IElement row) => string.Create(
         CultureInfo.InvariantCulture,

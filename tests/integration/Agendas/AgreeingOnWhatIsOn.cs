@@ -64,7 +64,8 @@ public class AgreeingOnWhatIsOn
     private static void NobodyIsSentToAClosedCentre(RandomNetwork network, Listed[] agenda)
     {
         var onClosedDays = agenda
-            .Where(it => it.Activity is null && network.Closed.Contains((it.Centres[0], it.Day)) && !network.GoingOn.Contains((it.Offering!, it.Day))).ToArray();
+            .Where(it => it.Activity is null && network.Closed.Contains((it.Centres[0], it.Day)) && !network.GoingOn.Contains((it.Offering!, it.Day)))
+                .ToArray();
         Assert.All(onClosedDays, it => Assert.True(
             it.State == "cancelled" || (it.State == "ring-first" && !network.Offerings[it.Offering!].IsAtCentre), $"{it}, seed {Trials.Seed}"));
     }
@@ -103,7 +104,8 @@ public class AgreeingOnWhatIsOn
     {
         var last = monday.AddDays(RandomNetwork.Days - 1);
         Same(
-            agenda.Where(it => it.Activity is not null).Select(it => it.Entry(it.Activity)), await outputs.Calendar("/calendars/all.ics", monday, last), "all.ics");
+            agenda.Where(it => it.Activity is not null).Select(it => it.Entry(it.Activity)),
+            await outputs.Calendar("/calendars/all.ics", monday, last), "all.ics");
         foreach (var centre in network.Centres)
         {
             var address = $"/calendars/centres/{centre}/offerings.ics";
@@ -124,7 +126,8 @@ public class AgreeingOnWhatIsOn
         foreach (var centre in network.Centres)
         {
             var own = coming.Where(it => it.Centres[0] == centre).ToArray();
-            var first = own.Where(it => it.Offering is not null).DistinctBy(it => it.Offering).Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
+            var first = own.Where(it => it.Offering is not null).DistinctBy(it => it.Offering)
+                .Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
             var expected = first.Select(it => $"{it.Page}{(it.Id == it.Activity ? "" : $"#{it.Id}")} {it.State}").ToArray();
 
             // A monthly offering can have its next date after these weeks.
@@ -141,7 +144,8 @@ public class AgreeingOnWhatIsOn
 
         foreach (var next in coming.Where(it => it.Activity is not null).DistinctBy(it => it.Activity))
         {
-            Assert.Equal(next.WholeDays || next.State == "ring-first" ? null : $"{NorwegianDates.Machine(next.Starts)} {next.State}", await outputs.Event(next.Path));
+            Assert.Equal(
+                next.WholeDays || next.State == "ring-first" ? null : $"{NorwegianDates.Machine(next.Starts)} {next.State}", await outputs.Event(next.Path));
         }
     }
 

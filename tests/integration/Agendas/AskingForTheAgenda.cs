@@ -50,7 +50,8 @@ public class AskingForTheAgenda(RunningGateway gateway)
         var centre = await gateway.Centre();
         var offering = (await gateway.Operator.Post("/v1/offerings", new
         {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, texts = new[] { new { language = "nb", title = "Kafé", body = "" } },
+            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true,
+            texts = new[] { new { language = "nb", title = "Kafé", body = "" } },
             times = new[] { new { days = new[] { "tue" }, starts = "11:00", ends = "13:00" } },
         })).IsStatus(201).Text("id");
         var address = $"/v1/agenda?from=2099-03-02&centre={centre}";

@@ -19,7 +19,8 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     "Kafé Avlyst: 3. mars og 10. mars Det går likevel", "Nettgruppe Ring først: 4. mars og 11. mars Det går likevel",
                     "Malekurs 5. mars. Nettsiden sier «Ring først».",
                 ],
-                person.Page.QuerySelectorAll(".tasks li").Select(it => string.Join(' ', it.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))));
+                person.Page.QuerySelectorAll(".tasks li")
+                    .Select(it => string.Join(' ', it.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))));
             Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
         }
     }
@@ -57,7 +58,8 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
 
         var course = (await gateway.Operator.Post("/v1/activities", new
         {
-            owner = centre, kind = "course", title = "Malekurs", format = "physical", place = "Storstua", starts = "2099-03-05T17:00", ends = "2099-03-05T19:00",
+            owner = centre, kind = "course", title = "Malekurs", format = "physical", place = "Storstua",
+            starts = "2099-03-05T17:00", ends = "2099-03-05T19:00",
             pools = new { physical = new { capacity = 8 } },
         })).IsStatus(201);
         (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);

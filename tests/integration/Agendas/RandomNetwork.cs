@@ -10,7 +10,8 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
 
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     private static readonly string[] towns = ["Hamar", "Elverum", "Bergen", "Tromsø"];
-    private static readonly (string Starts, string Ends)[] clocks = [("10:00", "12:00"), ("12:00", "14:30"), ("18:00", "20:00"), ("21:00", "00:00"), ("22:00", "01:00")];
+    private static readonly (string Starts, string Ends)[] clocks = [("10:00", "12:00"), ("12:00", "14:30"),
+        ("18:00", "20:00"), ("21:00", "00:00"), ("22:00", "01:00")];
 
     public List<string> Centres { get; } = [];
 
@@ -53,7 +54,8 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
             new { date = Text(first), until = Text(first.AddDays(length - 1)), reason = "Huset pusses opp" },
             new { date = Text(monday.AddDays(random.Next(22, 26))), times = new[] { new { starts = "09:00", ends = "11:00" } } },
         ];
-        var hours = new { visits = "walk-in", times = new[] { new { days = weekdays[..5], starts = "09:00", ends = "15:00" } }, exceptions, @checked = Text(monday) };
+        var hours = new { visits = "walk-in", times = new[] { new { days = weekdays[..5], starts = "09:00", ends = "15:00" } },
+            exceptions, @checked = Text(monday) };
         (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, (isFirst ? "If-None-Match" : "If-Match", "*"))).IsStatus(isFirst ? 201 : 200);
     }
 

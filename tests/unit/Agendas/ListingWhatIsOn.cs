@@ -27,13 +27,15 @@ public class ListingWhatIsOn
     [InlineData(1, 1)]
     public void has_a_night_on_the_next_day_too_unless_it_ends_at_midnight(int ends, int dates) => Assert.Equal(
         dates,
-        Listed(new(Tuesday.AddDays(1), Tuesday.AddDays(1)), Centre, [Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(22, 0), new(ends, 0))] })]).Length);
+        Listed(new(Tuesday.AddDays(1), Tuesday.AddDays(1)), Centre,
+            [Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(22, 0), new(ends, 0))] })]).Length);
 
     [Fact]
     public void has_each_day_of_a_programme()
     {
         DateOnly[] days = [Tuesday, Tuesday.AddDays(7), Tuesday.AddDays(14)];
-        var course = Course with { Ends = At(days[^1], 19), Programme = [.. days.Select(it => new ShownSession(At(it, 17), At(it, 19), "Samling", null, null, []))] };
+        var course = Course with { Ends = At(days[^1], 19),
+            Programme = [.. days.Select(it => new ShownSession(At(it, 17), At(it, 19), "Samling", null, null, []))] };
         var second = Assert.Single(Listed(new(Monday.AddDays(7), Monday.AddDays(13)), Centre, [], course));
         Assert.Equal(("act-aaaaaaaa-20261215", At(days[1], 17), At(days[1], 19)), (second.Id, second.Starts, second.Ends));
     }
@@ -66,7 +68,8 @@ public class ListingWhatIsOn
     [InlineData("Prøvegata 3")]
     public void finds_an_offering_in_the_place_of_that_name_where_its_centre_is(string? address)
     {
-        House north = new(Centre.Id, Centre.Profile with { Place = "Bø", Region = null, Contact = Centre.Profile.Contact! with { Address = "Prøvegata 1, 8469 Bø" } }, null);
+        House north = new(Centre.Id,
+            Centre.Profile with { Place = "Bø", Region = null, Contact = Centre.Profile.Contact! with { Address = "Prøvegata 1, 8469 Bø" } }, null);
         var cafe = Cafe with { Facts = Cafe.Facts with { Place = new("Bø", null, address, []) } };
         Assert.Single(Listed(new(Tuesday, Tuesday) { Place = "8469" }, north, [cafe]));
         Assert.Empty(Listed(new(Tuesday, Tuesday) { Place = "3800" }, north, [cafe]));
@@ -93,7 +96,8 @@ public class ListingWhatIsOn
     [Fact]
     public void pages_through_everything_once()
     {
-        AgendaSources sources = new([Centre], [Cafe, Cafe with { Id = new("off-bbbbbbbb") }], [Course with { Starts = At(Monday.AddDays(-9), 17), Ends = At(Tuesday, 12) }]);
+        AgendaSources sources = new(
+            [Centre], [Cafe, Cafe with { Id = new("off-bbbbbbbb") }], [Course with { Starts = At(Monday.AddDays(-9), 17), Ends = At(Tuesday, 12) }]);
         SelectedAgenda agenda = new(sources, new(Monday, Monday.AddDays(13)), Now);
         List<string> ids = [];
         for (var page = agenda.Page(null, 1); page is not null; page = page.Next is { } next ? agenda.Page(next, 1) : null)

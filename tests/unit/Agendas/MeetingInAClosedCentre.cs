@@ -57,7 +57,8 @@ public class MeetingInAClosedCentre
     {
         var later = Cafe.With(it => it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).GoingOn(Tuesday, goesOn: true));
         var dates = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
-        Assert.Equal([(At(Tuesday, 12), OccurrenceState.On), (At(Tuesday.AddDays(2), 12), OccurrenceState.Cancelled)], dates.Select(it => (it.Starts, it.State)));
+        Assert.Equal(
+            [(At(Tuesday, 12), OccurrenceState.On), (At(Tuesday.AddDays(2), 12), OccurrenceState.Cancelled)], dates.Select(it => (it.Starts, it.State)));
     }
 
     [Fact]
@@ -81,7 +82,8 @@ public class MeetingInAClosedCentre
     [InlineData("Lillehammer", ActivityFormat.Physical, OccurrenceState.On)]
     [InlineData(null, ActivityFormat.Digital, OccurrenceState.On)]
     public void doubts_an_activity_in_the_house_and_cancels_none(string? place, ActivityFormat format, OccurrenceState state) => Assert.Equal(
-        state, Assert.Single(Listed(new(Tuesday, Tuesday), closed, [], Course with { Format = format, Profile = Course.Profile with { Place = place } })).State);
+        state, Assert.Single(Listed(new(Tuesday, Tuesday), closed, [], Course with { Format = format, Profile = Course.Profile with { Place = place } }))
+            .State);
 
     [Fact]
     public void raises_the_sequence_of_its_calendar()

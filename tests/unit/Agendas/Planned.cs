@@ -10,7 +10,9 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.Agendas;
 
-/// <summary>A centre in Hamar that is open on weekdays from 9 to 15, its café on Tuesdays and Thursdays, and its course. It is Monday 7 December 2026.</summary>
+/// <summary>
+/// A centre in Hamar that is open on weekdays from 9 to 15, its café on Tuesdays and Thursdays, and its course. It is Monday 7 December 2026.
+/// </summary>
 internal static class Planned
 {
     public static DateOnly Monday { get; } = new(2026, 12, 7);
@@ -20,8 +22,10 @@ internal static class Planned
     public static DateTimeOffset Now { get; } = At(Monday, 8);
 
     public static House Centre { get; } = new(
-        new("sagatun"), new(CentreKind.Local, "Sagatun", null, "Hamar", "Innlandet", null, [], [], null, CentreContact.None with { Address = "Storgata 12B, 2317 Hamar" }),
-        new(new([new([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday], new(9, 0), new(15, 0))], []), Visits.WalkIn));
+        new("sagatun"),
+        new(CentreKind.Local, "Sagatun", null, "Hamar", "Innlandet", null, [], [], null, CentreContact.None with { Address = "Storgata 12B, 2317 Hamar" }),
+        new(new([new([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday], new(9, 0), new(15, 0))], []),
+            Visits.WalkIn));
 
     public static OfferingView Cafe { get; } = new(
         new("off-aaaaaaaa"), Version: 1, Centre.Id, OfferingState.Published,
@@ -31,8 +35,10 @@ internal static class Planned
 
     public static ActivityView Course { get; } = new(
         new("act-aaaaaaaa"), Revision: 1, ActivityState.Confirmed, Centre.Id,
-        new(ActivityKind.Course, "Kurs", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []), ActivityFormat.Physical, At(Tuesday, 17), At(Tuesday, 19),
-        Period: null, Programme: [], [new(Centre.Id, ConsentState.Owner)], Pools: [], Rules: null!, Reason: null, Now, Now, Sequence: 0, At(Tuesday, 17), IsFull: false);
+        new(ActivityKind.Course, "Kurs", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []),
+        ActivityFormat.Physical, At(Tuesday, 17), At(Tuesday, 19),
+        Period: null, Programme: [], [new(Centre.Id, ConsentState.Owner)], Pools: [], Rules: null!,
+        Reason: null, Now, Now, Sequence: 0, At(Tuesday, 17), IsFull: false);
 
     public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantAt(day.ToDateTime(new(hour, 0)));
 

@@ -70,7 +70,8 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var done = await grains.Offering(id).GoOn(it.Command(), days, answer == "likevel", cancellation);
-        return done.Succeeded ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret") : await renderer.Desk<ClosingPage>(it.At.With(done.Refusal), closing);
+        return done.Succeeded ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
+            : await renderer.Desk<ClosingPage>(it.At.With(done.Refusal), closing);
     }
 
     private async Task<ShownClosing?> Read(DeskRequest it, CancellationToken cancellation) =>
