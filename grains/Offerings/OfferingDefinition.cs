@@ -54,7 +54,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 """),
             .. Change(it),
             .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),
-            .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts.Times.ForgetsAt),
+            .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
         ];
     }
 

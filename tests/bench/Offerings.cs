@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;

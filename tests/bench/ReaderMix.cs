@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Calendars;
@@ -33,7 +32,7 @@ internal sealed partial class ReaderMix : IDisposable
 
     private ReaderMix(string address, string keyFile)
     {
-        client = new() { BaseAddress = new(address) };
+        client = new(new SocketsHttpHandler()) { BaseAddress = new(address) };
         client.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllText(keyFile).Trim());
     }
 

@@ -93,7 +93,10 @@ public static class NorwegianDates
     }
 
     /// <summary>Formats a time range within a day, e.g. "8–15.30".</summary>
-    public static string Clocks(DateTimeOffset from, DateTimeOffset to) => from == to ? Clock(Local(from)) : $"{Clock(Local(from))}–{Clock(Local(to))}";
+    public static string Clocks(DateTimeOffset from, DateTimeOffset to) => from == to ? Clock(Local(from)) : $"{Clock(Local(from))}–{End(to)}";
+
+    /// <summary>Formats the time of day at which something ends. Midnight is "24" then.</summary>
+    public static string End(DateTimeOffset at) => Clock(Local(at)) is var clock && clock == "0" ? "24" : clock;
 
     /// <summary>Returns the text with a capital first letter.</summary>
     public static string Capital(string text) => text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Offerings;
-using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 using NetworkBackend.Weekly;
@@ -80,8 +79,8 @@ internal static class OfferingWords
                 : time.Every == 2 ? $"{words["annenhver", "annankvar"]} "
                 : days.Length == 1 ? $"{words["hver", "kvar"]} "
                 : "";
-            return NorwegianDates.Capital(
-                $"{rhythm}{listed}{(time.OfMonth is null ? "" : words[" i måneden", " i månaden"])} kl. {Clock(time.Starts)}–{Clock(time.Ends)}");
+            var clocks = $"{Clock(time.Starts)}–{(time.Ends == TimeOnly.MinValue ? "24" : Clock(time.Ends))}";
+            return NorwegianDates.Capital($"{rhythm}{listed}{(time.OfMonth is null ? "" : words[" i måneden", " i månaden"])} kl. {clocks}");
         }
 
         /// <summary>Returns the name of a language that is spoken somewhere, within a sentence.</summary>

@@ -20,7 +20,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
                     "Malekurs 5. mars. Nettsiden sier «Ring først».",
                 ],
                 person.Page.QuerySelectorAll(".tasks li")
-                    .Select(it => string.Join(' ', it.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))));
+                    .Select(it => string.Join(' ', it.Children.Select(part => part.TextContent.Trim()))));
             Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
         }
     }

@@ -122,7 +122,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         var today = DateOnly.FromDateTime(NorwegianDates.Local(it.At.Site.Now));
         RowReader reader = new(table, it.At.WrittenLanguage, today, it.Choice("komme", OfferingAccess.ContactFirst));
         var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
-        var centre = (await grains.Centre(it.Organisation).Get(cancellation)).Value?.Profile;
+        var centre = (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile;
         var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
         RowPlaces places = new(centre, await ListedTowns.Find(grains, it, named, cancellation));
 
