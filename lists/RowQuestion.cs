@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace NetworkBackend.Lists;
 
 /// <summary>What somebody has to say before a row is clear.</summary>
-public enum QuestionKind
+public enum Unclear
 {
     NoDay,
     NoTime,
@@ -73,4 +73,4 @@ public enum QuestionKind
 /// <summary>A question about a row.</summary>
 /// <param name="Kind">What is not clear.</param>
 /// <param name="About">The words that it is about, then what may be meant.</param>
-public sealed record RowQuestion(QuestionKind Kind, params ImmutableArray<string> About);
+public sealed record RowQuestion(Unclear Kind, params ImmutableArray<string> About);

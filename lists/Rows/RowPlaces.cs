@@ -58,7 +58,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         var (named, question, remark) = town.Length > 0 ? Named(town, $"{address} {place}") : Mentioned(place, address);
         if (question is not null || (named ?? FullHome) is not { } there)
         {
-            return new(null, question ?? new(QuestionKind.NoTown));
+            return new(null, question ?? new(Unclear.NoTown));
         }
 
         var isHome = named is null || IsHome(named);
@@ -78,7 +78,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         var known = towns.GetValueOrDefault(NameIn(text)) ?? (PostcodeIn(text) is { } own ? towns.GetValueOrDefault(own) : null);
         if (known is null)
         {
-            return (null, new(QuestionKind.NoSuchTown, text), null);
+            return (null, new(Unclear.NoSuchTown, text), null);
         }
 
         // The county stays in the name, and the postcode in the address: without them, it would be the first place of that name again.
@@ -87,7 +87,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
             : known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}"))
                 ?? (postcode is not null && towns.ContainsKey(postcode) ? PostcodeIn(beside) == postcode ? known.Name : $"{postcode} {known.Name}"
                     : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? FullHome : null);
-        return (town, town is null ? new(QuestionKind.WhichTown, [known.Name, .. known.Names]) : null, null);
+        return (town, town is null ? new(Unclear.WhichTown, [known.Name, .. known.Names]) : null, null);
     }
 
     /// <summary>The town that an address or the name of a house mentions, if any. Many other words are also the name of a place.</summary>

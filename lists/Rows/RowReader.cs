@@ -50,9 +50,9 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     {
         ListColumn[] others = [ListColumn.Address, ListColumn.About, ListColumn.ForWhom, ListColumn.Contact, ListColumn.Access];
         var shown = string.Join('\n', [fields.Title, fields.When, fields.Place, fields.Town, fields.Price, .. others.Select(it => Joined(row, it))]);
-        return CellMarks.DamageIn(shown) is { } damage ? new(QuestionKind.DamagedCell, damage)
-            : fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit) ? new(QuestionKind.NoName)
-            : shown.Contains('\uFFFD') ? new(QuestionKind.BrokenCharacter)
+        return CellMarks.DamageIn(shown) is { } damage ? new(Unclear.DamagedCell, damage)
+            : fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit) ? new(Unclear.NoName)
+            : shown.Contains('\uFFFD') ? new(Unclear.BrokenCharacter)
             : null;
     }
 
@@ -63,13 +63,13 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         if (isSeveral && HasLines(ListColumn.Title) && HasLines(ListColumn.When, ListColumn.Starts) && fields.Title == FieldsOf(row).Title
             && !WhenInWords.SaysEveryWeek(fields.When))
         {
-            return new(QuestionKind.SeveralInRow);
+            return new(Unclear.SeveralInRow);
         }
 
         string[] elsewhere = [fields.Title, row.Section ?? "", .. table.Texts(row, ListColumn.About), .. table.Texts(row, null)];
         var isWeekly = !times.Times.IsEmpty && times.Times.All(it => it is { Every: 1, OfMonth: null }) && !WhenInWords.SaysEveryWeek(fields.When);
         return isWeekly && elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) is { } rhythm
-            ? new(QuestionKind.RhythmElsewhere, rhythm) : null;
+            ? new(Unclear.RhythmElsewhere, rhythm) : null;
     }
 
     /// <summary>An empty cell means the centre's house, or free. A struck-out one does not.</summary>
@@ -77,8 +77,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         fields.Place.Length == 0 && Joined(row, ListColumn.Address).Length == 0
         && (table.IsStruck(row, ListColumn.Place) || table.IsStruck(row, ListColumn.Address)
             || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town)))
-            ? new(QuestionKind.StruckPlace)
-        : fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(QuestionKind.StruckPrice)
+            ? new(Unclear.StruckPlace)
+        : fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(Unclear.StruckPrice)
         : null;
 
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)

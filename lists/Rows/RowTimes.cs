@@ -42,7 +42,7 @@ internal static class RowTimes
     }
 
     private static bool LacksDay(string text, DateOnly today) => WhenInWords.Read(text, today).Question is { } question
-        && (question.Kind == QuestionKind.NoDay || !text.Split([' ', ',', '.', '-', '–', '/']).Any(it => DayWords.DaysOf(it.ToLowerInvariant()).Length > 0));
+        && (question.Kind == Unclear.NoDay || !text.Split([' ', ',', '.', '-', '–', '/']).Any(it => DayWords.DaysOf(it.ToLowerInvariant()).Length > 0));
 
     private static TypedDate? DateIn(string cell)
     {

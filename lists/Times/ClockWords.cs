@@ -23,18 +23,18 @@ internal static partial class ClockWords
     {
         if (CutMinutes().Match(text, at) is { Success: true } cut)
         {
-            return (cut.Length, null, new(QuestionKind.UnknownWord, cut.Value));
+            return (cut.Length, null, new(Unclear.UnknownWord, cut.Value));
         }
 
         var found = Span().Match(text, at);
         if (!found.Success)
         {
-            return OneTime().Match(text, at) is { Success: true } one ? (one.Length, null, new(QuestionKind.NoEnd, one.Value.Trim())) : default;
+            return OneTime().Match(text, at) is { Success: true } one ? (one.Length, null, new(Unclear.NoEnd, one.Value.Trim())) : default;
         }
 
         if ((Clock(found, 1), Clock(found, 2)) is not (({ } from, var isSure), ({ } to, var isEndSure)))
         {
-            return (found.Length, null, new(QuestionKind.UnknownWord, found.Value.Trim()));
+            return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
         }
 
         if (found.Groups["a2"].Value.StartsWith('p') && !found.Groups["a1"].Success && from.Hour < Noon && from.AddHours(Noon) < to)
@@ -55,19 +55,19 @@ internal static partial class ClockWords
         if (from < to)
         {
             var isEarly = !isSure && !isEndSure && to.Hour < Noon && (from.Hour < FirstClearHour || isLate);
-            return isEarly ? new(QuestionKind.MorningOrEvening, said, Said(Later(from), Later(to))) : null;
+            return isEarly ? new(Unclear.MorningOrEvening, said, Said(Later(from), Later(to))) : null;
         }
 
         // "18–8" may be until eight in the evening.
         var mayBeEvening = !isEndSure && Later(to) > from;
         if (to == TimeOnly.MinValue)
         {
-            return !isSure && from.Hour is > 0 and < FirstClearHour ? new(QuestionKind.MorningOrEvening, said, Said(Later(from), to)) : null;
+            return !isSure && from.Hour is > 0 and < FirstClearHour ? new(Unclear.MorningOrEvening, said, Said(Later(from), to)) : null;
         }
 
         return from.Hour >= Evening && to <= new TimeOnly(Morning, 0) && !mayBeEvening ? null
-            : from.Hour <= Noon && from != to && Later(to) > from ? new(QuestionKind.MorningOrEvening, said, Said(from, Later(to)))
-            : new(QuestionKind.EndsBeforeItStarts, said, from == to ? Said(from, from.AddHours(2)) : mayBeEvening ? Said(from, Later(to)) : Said(to, from));
+            : from.Hour <= Noon && from != to && Later(to) > from ? new(Unclear.MorningOrEvening, said, Said(from, Later(to)))
+            : new(Unclear.EndsBeforeItStarts, said, from == to ? Said(from, from.AddHours(2)) : mayBeEvening ? Said(from, Later(to)) : Said(to, from));
     }
 
     private static TimeOnly Later(TimeOnly time) => time.Hour < Noon ? time.AddHours(Noon) : time;

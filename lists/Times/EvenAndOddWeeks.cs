@@ -22,22 +22,22 @@ internal static class EvenAndOddWeeks
         if (times.From is { } first && days.Contains(first.DayOfWeek) && !IsRight(first))
         {
             var week = ISOWeek.GetWeekOfYear(first).ToString(CultureInfo.InvariantCulture);
-            return WhenInWords.Ask(QuestionKind.OtherWeek, DateWords.Written(first), week, DateWords.Written(Next(start)));
+            return WhenInWords.Ask(Unclear.OtherWeek, DateWords.Written(first), week, DateWords.Written(Next(start)));
         }
 
         // Other times in the row must not wait for that week. What has begun can as well have begun a week earlier.
         var from = times.Times.All(it => it.Every == 2) ? Next(start) : IsRight(start) || start > today ? start : start.AddDays(-DayWords.Week);
         if (!IsRight(from))
         {
-            return WhenInWords.Ask(QuestionKind.OwnRows);
+            return WhenInWords.Ask(Unclear.OwnRows);
         }
 
         var year = Enumerable.Range(ISOWeek.GetYear(from), 10).First(it => ISOWeek.GetWeeksInYear(it) == 53);
         var end = ISOWeek.ToDateOnly(year, 53, DayOfWeek.Sunday);
         var (number, last) = (year.ToString(CultureInfo.InvariantCulture), DateWords.Written(end));
-        return from > times.Until ? WhenInWords.Ask(QuestionKind.IsOver, DateWords.Written(times.Until.Value))
+        return from > times.Until ? WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value))
             : times.Until <= end ? new(times with { From = from })
-            : end.DayNumber - from.DayNumber < Shortest ? WhenInWords.Ask(QuestionKind.Week53, number, last, DateWords.Written(Next(end.AddDays(1))))
+            : end.DayNumber - from.DayNumber < Shortest ? WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))))
             : new(times with { From = from, Until = end }) { Remarks = [new(RemarkKind.EndsWithWeek53, number, last)] };
     }
 }

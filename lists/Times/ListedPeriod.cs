@@ -17,7 +17,7 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
     {
         if (new[] { first, last }.FirstOrDefault(it => it?.Around(today.Year) is []) is { } wrong)
         {
-            return Ask(QuestionKind.UnknownWord, wrong.Text);
+            return Ask(Unclear.UnknownWord, wrong.Text);
         }
 
         var period = (first, last) switch
@@ -27,7 +27,7 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
             (null, _) => One(last, today, today.AddMonths(MonthsToEnd), today, it => new(null, it)),
             _ => Both(first, last, today),
         };
-        return period.Last is { } end && (end < today || end < period.First) ? Ask(QuestionKind.IsOver, DateWords.Written(end)) : period;
+        return period.Last is { } end && (end < today || end < period.First) ? Ask(Unclear.IsOver, DateWords.Written(end)) : period;
     }
 
     private static ListedPeriod One(TypedDate date, DateOnly earliest, DateOnly latest, DateOnly today, Func<DateOnly, ListedPeriod> period)
@@ -56,7 +56,7 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
     }
 
     private static ListedPeriod Which(TypedDate date, DateOnly[] all, DateOnly today) =>
-        Ask(QuestionKind.WhichDate, [date.Text, .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber)).Take(2).Order().Select(DateWords.Written)]);
+        Ask(Unclear.WhichDate, [date.Text, .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber)).Take(2).Order().Select(DateWords.Written)]);
 
-    private static ListedPeriod Ask(QuestionKind kind, params string[] about) => new(null, null, new(kind, [.. about]));
+    private static ListedPeriod Ask(Unclear kind, params string[] about) => new(null, null, new(kind, [.. about]));
 }

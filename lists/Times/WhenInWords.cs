@@ -19,7 +19,7 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
     /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
     /// <param name="today">The current day.</param>
     public static WhenInWords Read(string text, DateOnly today) =>
-        text.Length > Longest ? Ask(QuestionKind.WhichTimes)
+        text.Length > Longest ? Ask(Unclear.WhichTimes)
         : OnRequest().IsMatch(text) ? new(WeeklyTimes.None)
         : new WhenReader(Plain(text), today).Read();
 
@@ -34,7 +34,7 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
 
     public static bool SaysEveryWeek(string text) => EveryWeek().IsMatch(text);
 
-    public static WhenInWords Ask(QuestionKind kind, params ImmutableArray<string> about) => new(WeeklyTimes.None, new(kind, about));
+    public static WhenInWords Ask(Unclear kind, params ImmutableArray<string> about) => new(WeeklyTimes.None, new(kind, about));
 
     /// <summary>In lower case, with one kind of dash and single blanks.</summary>
     private static string Plain(string typed)

@@ -78,19 +78,19 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         var hasDays = parts.Exists(it => it.Days.Count > 0);
         if (bare is var (date, from, to))
         {
-            return hasDays && !HasTimes ? new(QuestionKind.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
-                : new(QuestionKind.OneDate, date);
+            return hasDays && !HasTimes ? new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
+                : new(Unclear.OneDate, date);
         }
 
-        return !hasDays ? new(QuestionKind.NoDay)
-            : parts.Exists(it => it.Times.Count == 0) ? new(QuestionKind.NoTime)
-            : parts.Exists(it => it.Days.Count == 0) ? new(QuestionKind.NoDay)
+        return !hasDays ? new(Unclear.NoDay)
+            : parts.Exists(it => it.Times.Count == 0) ? new(Unclear.NoTime)
+            : parts.Exists(it => it.Days.Count == 0) ? new(Unclear.NoDay)
             : parts.Exists(it => it.Times.Distinct().Count() > 1 && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1))
-                ? new(QuestionKind.WhichTimes)
-            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight)) ? new(QuestionKind.WhichTimes)
-            : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(QuestionKind.OfMonth)
-            : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(QuestionKind.OtherRhythm, text)
-            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1 ? new(QuestionKind.OwnRows)
+                ? new(Unclear.WhichTimes)
+            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight)) ? new(Unclear.WhichTimes)
+            : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(Unclear.OfMonth)
+            : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(Unclear.OtherRhythm, text)
+            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1 ? new(Unclear.OwnRows)
             : null;
     }
 
@@ -99,7 +99,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         bool IsOn(DateOnly day) => parts.Exists(it => it.Days.Contains(day.DayOfWeek));
         return date is { WithMonthFirst: { } other, Year: { } year } && date.In(year) is { } read && read != other && (read > today || other > today)
-            && (IsOn(other) || !IsOn(read)) ? new(QuestionKind.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other)) : null;
+            && (IsOn(other) || !IsOn(read)) ? new(Unclear.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other)) : null;
     }
 
     private RowQuestion? AboutFirstDay(DateOnly? day)
@@ -112,7 +112,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         }
 
         var next = Enumerable.Range(0, DayWords.Week).Select((day > today ? day.Value : today).AddDays).First(it => it.DayOfWeek == days[0]);
-        return new(QuestionKind.FirstWeek, DateWords.Written(next), DateWords.Written(next.AddDays(DayWords.Week)));
+        return new(Unclear.FirstWeek, DateWords.Written(next), DateWords.Written(next.AddDays(DayWords.Week)));
     }
 
     /// <summary>Reads "fra 5.1.", "til 30. mars", "5.1.–30.3.2027", or a date by itself.</summary>
@@ -155,7 +155,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
                 return false;
             }
 
-            question = new(QuestionKind.DatesOrTimes, $"{from.Text}–{to.Text}");
+            question = new(Unclear.DatesOrTimes, $"{from.Text}–{to.Text}");
         }
 
         at = end;
@@ -166,7 +166,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     private void Keep(TypedDate? from, TypedDate? to)
     {
         static bool Differ(TypedDate? one, TypedDate? other) => one is not null && other is not null && one != other;
-        question ??= Differ(first, from) || Differ(last, to) ? new(QuestionKind.OwnRows) : null;
+        question ??= Differ(first, from) || Differ(last, to) ? new(Unclear.OwnRows) : null;
         (first, last) = (from ?? first, to ?? last);
     }
 
@@ -174,7 +174,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         if (OtherRhythm().Match(text, at) is { Success: true } unknown)
         {
-            question = new(unknown.Groups["numbers"].Success ? QuestionKind.WeekNumbers : QuestionKind.OtherRhythm, unknown.Value);
+            question = new(unknown.Groups["numbers"].Success ? Unclear.WeekNumbers : Unclear.OtherRhythm, unknown.Value);
             return true;
         }
 
@@ -189,7 +189,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         var rhythm = found.Groups["even"].Success ? WeekRhythm.Even : found.Groups["odd"].Success ? WeekRhythm.Odd : WeekRhythm.EveryOther;
 
         // "Annenhver uke, partallsuker" is one rhythm.
-        question = part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm ? new(QuestionKind.WhichTimes) : null;
+        question = part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm ? new(Unclear.WhichTimes) : null;
         part.Rhythm = rhythm > part.Rhythm ? rhythm : part.Rhythm;
         return true;
     }
@@ -244,7 +244,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         }
         else if (!others.Contains(word))
         {
-            question = new(QuestionKind.UnknownWord, word);
+            question = new(Unclear.UnknownWord, word);
         }
     }
 
@@ -275,7 +275,7 @@ internal sealed partial class WhenReader(string text, DateOnly today)
             parts.Add(new());
         }
 
-        question = Now.HasRhythmLast ? new(QuestionKind.WhichTimes) : null;
+        question = Now.HasRhythmLast ? new(Unclear.WhichTimes) : null;
         Now.Days.AddRange(days);
     }
 

@@ -14,78 +14,78 @@ internal static class ListQuestionWords
             var choices = string.Join(" eller ", about.Skip(1).Select(it => $"«{it}»"));
             return question.Kind switch
             {
-                QuestionKind.NoDay => words["Hvilken dag? Skriv for eksempel «mandag 18–20».", "Kva dag? Skriv til dømes «måndag 18–20»."],
-                QuestionKind.NoTime => words["Når på dagen? Skriv for eksempel «mandag 18–20».", "Når på dagen? Skriv til dømes «måndag 18–20»."],
-                QuestionKind.NoEnd => words[
+                Unclear.NoDay => words["Hvilken dag? Skriv for eksempel «mandag 18–20».", "Kva dag? Skriv til dømes «måndag 18–20»."],
+                Unclear.NoTime => words["Når på dagen? Skriv for eksempel «mandag 18–20».", "Når på dagen? Skriv til dømes «måndag 18–20»."],
+                Unclear.NoEnd => words[
                     $"Når slutter det? Skriv begge tidene, ikke bare «{about[0]}».",
                     $"Når sluttar det? Skriv begge tidene, ikkje berre «{about[0]}»."],
-                QuestionKind.MorningOrEvening => words[
+                Unclear.MorningOrEvening => words[
                     $"Er «{about[0]}» om morgenen eller kvelden? Skriv for eksempel «{about[1]}», eller med null foran hvis det er tidlig: «06–08».",
                     $"Er «{about[0]}» om morgonen eller kvelden? Skriv til dømes «{about[1]}», eller med null framfor om det er tidleg: «06–08»."],
-                QuestionKind.EndsBeforeItStarts => words[
+                Unclear.EndsBeforeItStarts => words[
                     $"«{about[0]}» slutter ikke etter at det begynner. Skriv for eksempel «{about[1]}», eller «{about[0]} neste dag» hvis det varer over natten.",
                     $"«{about[0]}» sluttar ikkje etter at det byrjar. Skriv til dømes «{about[1]}», eller «{about[0]} neste dag» om det varer over natta."],
-                QuestionKind.WhichTimes => words[
+                Unclear.WhichTimes => words[
                     "Hvilke tider hører til hvilken dag? Skriv for eksempel «mandag 10–12, torsdag 18–20».",
                     "Kva tider høyrer til kva dag? Skriv til dømes «måndag 10–12, torsdag 18–20»."],
-                QuestionKind.OneDate => words[
+                Unclear.OneDate => words[
                     $"«{about[0]}» er én dato. Er det hver uke, så skriv ukedagen og «fra» foran datoen. Ellers er det en aktivitet.",
                     $"«{about[0]}» er éin dato. Er det kvar veke, så skriv vekedagen og «frå» framfor datoen. Elles er det ein aktivitet."],
-                QuestionKind.TimeAsDate => words[
+                Unclear.TimeAsDate => words[
                     $"Excel har gjort tiden om til en dato. Skal det stå «{about[0]}»?",
                     $"Excel har gjort tida om til ein dato. Skal det stå «{about[0]}»?"],
-                QuestionKind.DatesOrTimes => words[
+                Unclear.DatesOrTimes => words[
                     $"Er «{about[0]}» datoer eller klokkeslett? Skriv datoer med årstall, og klokkeslett med kolon: «18:00–20:00».",
                     $"Er «{about[0]}» datoar eller klokkeslett? Skriv datoar med årstal, og klokkeslett med kolon: «18:00–20:00»."],
-                QuestionKind.WhichDate => words[$"Hvilken dato er «{about[0]}»? Skriv {choices}.", $"Kva dato er «{about[0]}»? Skriv {choices}."],
-                QuestionKind.IsOver => words[
+                Unclear.WhichDate => words[$"Hvilken dato er «{about[0]}»? Skriv {choices}.", $"Kva dato er «{about[0]}»? Skriv {choices}."],
+                Unclear.IsOver => words[
                     $"Siste dag er {about[0]}, så det blir ingen flere ganger. Rett datoen, eller ikke ta med raden.",
                     $"Siste dag er {about[0]}, så det blir ikkje fleire gonger. Rett datoen, eller ikkje ta med rada."],
-                QuestionKind.FirstWeek => words[
+                Unclear.FirstWeek => words[
                     $"Når er neste gang? Skriv «fra {about[0]}» eller «fra {about[1]}» til slutt.",
                     $"Når er neste gong? Skriv «frå {about[0]}» eller «frå {about[1]}» til slutt."],
-                QuestionKind.OtherWeek => words[
+                Unclear.OtherWeek => words[
                     $"{about[0]} er i uke {about[1]}, og det passer ikke med ukene i raden. Skriv «fra {about[2]}», eller «annenhver uke».",
                     $"{about[0]} er i veke {about[1]}, og det passar ikkje med vekene i rada. Skriv «frå {about[2]}», eller «annakvar veke»."],
-                QuestionKind.Week53 => words[
+                Unclear.Week53 => words[
                     $"{about[0]} har 53 uker, så to oddetallsuker følger etter hverandre. Skriv «fra {about[2]}» for tiden etter nyttår, eller «til {about[1]}» for tiden før.",
                     $"{about[0]} har 53 veker, så to oddetalsveker følgjer etter kvarandre. Skriv «frå {about[2]}» for tida etter nyttår, eller «til {about[1]}» for tida før."],
-                QuestionKind.WeekNumbers => words[
+                Unclear.WeekNumbers => words[
                     $"Skriv datoer i stedet for «{about[0]}», for eksempel «fra 5. januar til 30. mars».",
                     $"Skriv datoar i staden for «{about[0]}», til dømes «frå 5. januar til 30. mars»."],
-                QuestionKind.OwnRows => words[
+                Unclear.OwnRows => words[
                     "Disse tidene begynner eller slutter i ulike uker. Legg dem inn som hvert sitt tilbud.",
                     "Desse tidene byrjar eller sluttar i ulike veker. Legg dei inn som kvart sitt tilbod."],
-                QuestionKind.OfMonth => words[
+                Unclear.OfMonth => words[
                     "Hvilken uke i måneden er det? Skriv for eksempel «første mandag i måneden 18–20».",
                     "Kva veke i månaden er det? Skriv til dømes «første måndag i månaden 18–20»."],
-                QuestionKind.OtherRhythm => words[
+                Unclear.OtherRhythm => words[
                     $"Vi kan ikke lagre «{about[0]}». Skriv hver uke, annenhver uke eller hvilken uke i måneden.",
                     $"Vi kan ikkje lagre «{about[0]}». Skriv kvar veke, annakvar veke eller kva veke i månaden."],
-                QuestionKind.RhythmElsewhere => words[
+                Unclear.RhythmElsewhere => words[
                     $"Det står «{about[0]}» i listen, men ikke ved tiden. Skriv det ved tiden, eller skriv «hver uke» der.",
                     $"Det står «{about[0]}» i lista, men ikkje ved tida. Skriv det ved tida, eller skriv «kvar veke» der."],
-                QuestionKind.NoName => words["Skriv et navn på opptil 300 tegn.", "Skriv eit namn på opptil 300 teikn."],
-                QuestionKind.BrokenCharacter => words[
+                Unclear.NoName => words["Skriv et navn på opptil 300 tegn.", "Skriv eit namn på opptil 300 teikn."],
+                Unclear.BrokenCharacter => words[
                     $"Et tegn er ødelagt i filen. Skriv det riktig her, eller under «{words.ListAsText}».",
                     $"Eit teikn er øydelagt i fila. Skriv det rett her, eller under «{words.ListAsText}»."],
-                QuestionKind.DamagedCell => words[
+                Unclear.DamagedCell => words[
                     $"Regnearket har «{about[0]}» i stedet for en verdi. Skriv verdien her, eller under «{words.ListAsText}».",
                     $"Reknearket har «{about[0]}» i staden for ein verdi. Skriv verdien her, eller under «{words.ListAsText}»."],
-                QuestionKind.SeveralInRow => words[
+                Unclear.SeveralInRow => words[
                     "Er dette flere tilbud? Gi dem hver sin rad i listen. Er det ett, så skriv «hver uke» ved tiden, eller rett navnet.",
                     "Er dette fleire tilbod? Gi dei kvar si rad i lista. Er det eitt, så skriv «kvar veke» ved tida, eller rett namnet."],
-                QuestionKind.NoTown => words["Hvor er det? Skriv en by eller kommune.", "Kvar er det? Skriv ein by eller kommune."],
-                QuestionKind.NoSuchTown => words[
+                Unclear.NoTown => words["Hvor er det? Skriv en by eller kommune.", "Kvar er det? Skriv ein by eller kommune."],
+                Unclear.NoSuchTown => words[
                     $"Vi kjenner ikke stedet «{about[0]}». Skriv en by eller kommune i Norge.",
                     $"Vi kjenner ikkje staden «{about[0]}». Skriv ein by eller kommune i Noreg."],
-                QuestionKind.WhichTown => words[
+                Unclear.WhichTown => words[
                     $"Flere steder heter {about[0]}. Skriv {choices} som by eller kommune.",
                     $"Fleire stader heiter {about[0]}. Skriv {choices} som by eller kommune."],
-                QuestionKind.StruckPlace => words[
+                Unclear.StruckPlace => words[
                     "Stedet er overstrøket. Skriv hvor det er nå, for eksempel «Senteret».",
                     "Staden er overstroken. Skriv kvar det er no, til dømes «Senteret»."],
-                QuestionKind.StruckPrice => words[
+                Unclear.StruckPrice => words[
                     "Prisen er overstrøket. Skriv hva det koster nå, eller «gratis».",
                     "Prisen er overstroken. Skriv kva det kostar no, eller «gratis»."],
                 _ => words[
