@@ -41,7 +41,7 @@ internal sealed record OccurrenceResponse(
     {
         var entry = DayEntry.Of(it, at);
         return new(
-            it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? at.Words.Of(it.Cause),
+            it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? entry.Note,
             it.Way, it.Centres, new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
             it.Activity?.Id);
     }

@@ -110,6 +110,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Uid = day.Id == day.Activity!.Id.Value ? whole.Uid : string.Create(CultureInfo.InvariantCulture, $"{day.Day:yyyyMMdd}-{whole.Uid}"),
             Starts = day.Starts,
             Ends = day.Ends,
+            Modified = day.Modified,
             IsWholeDays = day.Precision == TimePrecision.Days,
         };
         return day.Cause == OccurrenceCause.Postponed ? entry with { Status = CalendarStatus.Postponed } : entry.In(day.State);

@@ -70,7 +70,7 @@ internal sealed record OfferingDateResponse(
             _ => OfferingDateState.RingFirst,
         };
         var title = it.Offering!.Facts.Texts.FirstOrDefault()?.Title ?? "";
-        return new(it.Offering.Id, title, it.Starts, it.Ends, state, it.Reason ?? SiteWords.Bokmal.Of(it.Cause), it.Id, it.Cause);
+        return new(it.Offering.Id, title, it.Starts, it.Ends, state, it.Reason ?? SiteWords.Bokmal.Why(it), it.Id, it.Cause);
     }
 }
 

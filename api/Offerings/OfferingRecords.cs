@@ -82,6 +82,8 @@ internal abstract record OfferingFields : WeeklyRequest
 /// <summary>What a centre says about an offering. It takes all fields of a response, so that you can send one back.</summary>
 internal sealed record OfferingChange : OfferingFields
 {
+    private const int MostYears = 100;
+
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     public OfferingId? Id { get; init; }
 
@@ -95,9 +97,11 @@ internal sealed record OfferingChange : OfferingFields
     public DateTimeOffset? Changed { get; init; }
 
     /// <summary>Ignored.</summary>
+    [MaxLength(MostYears)]
     public ImmutableArray<OfferingYearRecord> Years { get; init; } = [];
 
     /// <summary>Ignored. Numbers are noted for each date.</summary>
+    [MaxLength(MostYears * 366)]
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
 
     /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
@@ -158,7 +162,7 @@ internal sealed record OfferingYearRecord(int Year, int People, int Days);
 /// <summary>How many people came on a day.</summary>
 /// <param name="Date">The day.</param>
 /// <param name="People">The number.</param>
-internal sealed record OfferingCountRecord(string Date, int People);
+internal sealed record OfferingCountRecord([property: StringLength(10)] string Date, int People);
 
 /// <summary>A group, drop-in or course of a centre.</summary>
 internal sealed record OfferingResponse(

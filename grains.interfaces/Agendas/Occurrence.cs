@@ -21,7 +21,7 @@ public enum OccurrenceState
 /// <summary>Why an occurrence is cancelled or in doubt.</summary>
 public enum OccurrenceCause
 {
-    /// <summary>Its organisers have cancelled it.</summary>
+    /// <summary>Its organisers have cancelled it. An activity is in doubt if they have only cancelled the date of the offering that it stands for.</summary>
     CalledOff,
 
     /// <summary>Its organisers have postponed it, and there is no new date yet.</summary>
@@ -84,11 +84,12 @@ public enum TimePrecision
 /// <param name="Address">The street address; null if it is not public or not known.</param>
 /// <param name="IsOnline">True if people can take part from wherever they are.</param>
 /// <param name="IsNamed">True if the venue says by itself where it is, so that a map finds it. A room's name does not.</param>
+/// <param name="IsElsewhere">True for an offering whose address is another than its centre's.</param>
 [GenerateSerializer, Immutable, Alias("occurrence-place")]
-public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false);
+public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false, bool IsElsewhere = false);
 
 /// <summary>One date of an offering, or an activity or one of its days. An activity that gives seats to a date of an offering is both.</summary>
-/// <param name="Id">Stays the same when its time of day or its state changes.</param>
+/// <param name="Id">Stays the same when its time of day or its state changes. Several on one day are numbered in their order.</param>
 /// <param name="Starts">The start.</param>
 /// <param name="Ends">The end.</param>
 /// <param name="Centres">The centres behind it, its owner first.</param>
@@ -129,6 +130,10 @@ public sealed partial record Occurrence(
     /// <summary>True if a place was asked for, and people there can only take part online or on the telephone.</summary>
     [Id(7)]
     public bool IsRemote { get; init; }
+
+    /// <summary>For an activity: when it, or the hours of the centre in whose house it is, last changed.</summary>
+    [Id(8)]
+    public DateTimeOffset Modified { get; init; }
 
     /// <summary>True if it does not take place.</summary>
     public bool IsCancelled => State == OccurrenceState.Cancelled;

@@ -222,7 +222,7 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("list")] Task<ImmutableArray<OfferingView>> List(Caller by, OrganisationId? centre, string? after, int limit, CancellationToken cancellation);
 
-    /// <summary>Returns the offerings of a centre that the caller may see, with their dates. Activities do not stand in for dates here.</summary>
+    /// <summary>Returns the offerings of a centre that the caller may see, with their dates.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="centre">The centre.</param>
     /// <param name="from">Dates that end after this time.</param>

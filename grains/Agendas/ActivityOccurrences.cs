@@ -60,9 +60,8 @@ internal sealed class PlacedActivity
 
     public DateTimeOffset Ends { get; }
 
-    /// <summary>The dates of an offering that it takes the place of.</summary>
-    public IEnumerable<(OfferingId, DateOnly)> StandsInFor =>
-        Offering is null || Precision != TimePrecision.Exact ? [] : Days.Select(it => (Offering.Id, it.Day));
+    /// <summary>True if its days take the place of dates of an offering.</summary>
+    public bool IsStandIn => Offering is not null && Precision == TimePrecision.Exact;
 }
 
 /// <summary>One day of an activity's programme, or the whole activity.</summary>
@@ -106,7 +105,9 @@ internal static class ActivityOccurrences
         Occurrence occurrence = new(id, day.Starts, day.Ends, activity.Centres, activity.Place, WayTo(view, now))
         {
             Activity = view, Offering = activity.Offering, Precision = activity.Precision, Day = day.Day,
+            Modified = activity.Host is { Hours: not null } host && host.Changed > view.Changed ? host.Changed : view.Changed,
         };
+        var ofOffering = activity.IsStandIn ? activity.Offering!.Facts.Times.On(day.Day).Exception : null;
         return view.State switch
         {
             ActivityState.Cancelled => occurrence.Cancelled(OccurrenceCause.CalledOff, view.Reason),
@@ -114,18 +115,22 @@ internal static class ActivityOccurrences
             ActivityState.Held or ActivityState.Reported => occurrence,
 
             // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
-            _ => ClosingOf(activity, day, now) is { } closing ? occurrence.InDoubt(closing.Cause, closing.Reason) : occurrence,
+            _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(OccurrenceCause.CalledOff, ofOffering.Reason),
+            _ when ofOffering is { DespiteClosing: true } => occurrence,
+            _ => ClosingOf(activity, day, Oslo.DayOf(now)) is { } closing ? occurrence.InDoubt(closing.Cause, closing.Reason) : occurrence,
         };
     }
 
-    /// <summary>Of an entry over many days, the day on which somebody would go counts: the first, or today.</summary>
-    private static Closing? ClosingOf(PlacedActivity activity, ActivityDay day, DateTimeOffset now)
+    /// <summary>An entry over many days is in doubt as long as the centre is closed on one of those that are left.</summary>
+    private static Closing? ClosingOf(PlacedActivity activity, ActivityDay day, DateOnly today)
     {
-        var isUnderWay = day.Starts < now && now < day.Ends && day.Ends - day.Starts > TimeSpan.FromDays(1);
-        var date = isUnderWay ? Oslo.DayOf(now) : day.Day;
-        var goesOn = activity.Offering?.Facts.Times.On(date).Exception is { DespiteClosing: true };
-        return goesOn || activity.Precision == TimePrecision.Rough ? null
-            : Closings.Of(activity.Host, date, day.Starts) is { Cause: OccurrenceCause.CentreClosed } closing ? closing : null;
+        if (activity.Precision == TimePrecision.Exact && day.Ends - day.Starts < TimeSpan.FromDays(1))
+        {
+            return Closings.Of(activity.Host, day.Day, day.Starts, day.Ends);
+        }
+
+        Period left = new(day.Day < today ? today : day.Day, Oslo.DayOf(day.Ends.AddTicks(-1)));
+        return activity.Precision == TimePrecision.Rough ? null : Closings.During(activity.Host, left);
     }
 
     /// <summary>Online, people need the link, so they cannot just come. Nobody can sign up once it has begun.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Agendas;
@@ -13,12 +12,11 @@ internal static class Agenda
     /// <summary>The occurrences that touch a period, by start and id. They are computed day by day, as far as the caller reads.</summary>
     /// <param name="offerings">The offerings whose dates are wanted.</param>
     /// <param name="activities">The activities that are wanted.</param>
-    /// <param name="standIns">The days on which any activity, wanted or not, takes the place of an offering's date.</param>
+    /// <param name="standIns">The dates of offerings whose place any activity takes, wanted or not.</param>
     /// <param name="period">The days.</param>
     /// <param name="now">The current time.</param>
     public static IEnumerable<Occurrence> Of(
-        ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, IReadOnlySet<(OfferingId, DateOnly)> standIns, Period period,
-        DateTimeOffset now)
+        ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, StandIns standIns, Period period, DateTimeOffset now)
     {
         var (begins, ends) = (period.Begins, period.Ends);
         var days = activities.Where(it => it.Starts < ends && it.Ends >= begins).SelectMany(it => ActivityOccurrences.Of(it, now))
@@ -28,17 +26,16 @@ internal static class Agenda
     }
 
     /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
-    private static IEnumerable<Occurrence> DatesOf(
-        ImmutableArray<PlacedOffering> offerings, IReadOnlySet<(OfferingId, DateOnly)> standIns, Period period, DateOnly today)
+    private static IEnumerable<Occurrence> DatesOf(ImmutableArray<PlacedOffering> offerings, StandIns standIns, Period period, DateOnly today)
     {
         for (var day = period.First.AddDays(-1); day <= period.Last;)
         {
             List<Occurrence> dates = [];
             foreach (var offering in offerings)
             {
-                if (offering.MayBeOn(day) && !standIns.Contains((offering.View.Id, day)))
+                if (offering.MayBeOn(day))
                 {
-                    dates.AddRange(OfferingOccurrences.On(offering, day, today));
+                    dates.AddRange(standIns.LeftOf(OfferingOccurrences.On(offering, day, today), offering.View.Id, day));
                 }
             }
 

@@ -48,9 +48,8 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaRows rows, Tim
         var offerings = (await GrainFactory.OfferingQueries.DaysOf(by, centre, clock.GetUtcNow(), days: 0, limit: 0, cancellation)).Offerings;
         var planned = await Planned(by, centre, cancellation);
         var sources = await copy.Current(cancellation);
-        var activities = planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre));
-        return [.. Agenda.Of(
-            [.. offerings.Select(sources.Placed)], activities, ImmutableHashSet<(OfferingId, DateOnly)>.Empty, new(from, until), clock.GetUtcNow())];
+        PlacedActivity[] activities = [.. planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre))];
+        return [.. Agenda.Of([.. offerings.Select(sources.Placed)], activities, sources.StandIns, new(from, until), clock.GetUtcNow())];
     }
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)

@@ -37,7 +37,7 @@ internal sealed class AgendaSources
                select ReferenceEquals(known?.View, view) && view.Profile.Offering is null && known.Centres.All(IsSame) ? known : Placed(view),
         ];
         ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
-        StandIns = Activities.SelectMany(it => it.StandsInFor).ToFrozenSet();
+        StandIns = new(Activities);
         announced = new(() => Activities.ToFrozenDictionary(it => ActivityAnnouncement.IdFor(it.View.Id).Value, it => it.View.Id, StringComparer.Ordinal));
     }
 
@@ -52,13 +52,17 @@ internal sealed class AgendaSources
     public ILookup<OrganisationId, PlacedActivity> ActivitiesOf { get; }
 
     /// <summary>The dates of offerings that activities take the place of.</summary>
-    public FrozenSet<(OfferingId, DateOnly)> StandIns { get; }
+    public StandIns StandIns { get; }
 
     public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(offering.Owner));
 
     public PlacedActivity Placed(ActivityView activity) => new(
         activity, Houses,
         activity.Profile.Offering is { } id ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View : null);
+
+    /// <summary>The activities that give seats to dates of an offering.</summary>
+    public IEnumerable<PlacedActivity> StandingInFor(OfferingView offering) =>
+        ActivitiesOf[offering.Owner].Where(it => it.IsStandIn && it.Offering!.Id == offering.Id);
 
     /// <summary>All doors at a moment. They are computed again only when one of them has opened or closed.</summary>
     public Street StreetAt(DateTimeOffset now) =>

@@ -25,9 +25,9 @@ internal static class CalendarSeries
             return new(view, state, [], [], view.Changed);
         }
 
-        PlacedActivity[] standIns = [.. activities.Where(it => it.Offering?.Id == view.Id && it.StandsInFor.Any())];
+        PlacedActivity[] standIns = [.. activities.Where(it => it.IsStandIn && it.Offering!.Id == view.Id)];
         var period = PeriodOf(view, today);
-        var unwritten = Agenda.Of([offering], standIns, standIns.SelectMany(it => it.StandsInFor).ToHashSet(), period, now)
+        var unwritten = Agenda.Of([offering], standIns, new(standIns), period, now)
             .Where(it => it.Day >= period.First).DistinctBy(it => it.Starts).ToDictionary(it => (it.Starts, it.Ends));
         ImmutableArray<OfferingSeries> series =
             [.. view.Facts.Times.Times.Select((_, number) => Series(view.Facts.Times, number, period, state, unwritten)).OfType<OfferingSeries>()];

@@ -1,4 +1,5 @@
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
@@ -11,18 +12,27 @@ internal sealed record Closing(OccurrenceCause Cause, string? Reason);
 /// <summary>What the days on which a centre differs mean for what is on. Usual closing hours mean nothing: groups meet in the evening. Pure.</summary>
 internal static class Closings
 {
-    /// <summary>What the centre has said about a day, for something that starts at a time of it; null if that changes nothing.</summary>
-    public static Closing? Of(House? house, DateOnly day, DateTimeOffset starts)
+    /// <summary>What the centre has said about a day, for something from one time of it to another; null if that changes nothing.</summary>
+    public static Closing? Of(House? house, DateOnly day, DateTimeOffset starts, DateTimeOffset ends)
     {
         if (house?.Hours?.Week is not { Exceptions.IsEmpty: false } week || week.On(day) is not { Exception: { AsUsual: false } exception } said)
         {
             return null;
         }
 
+        var isShorter = OpenFor(said.Times, day, starts, ends) < OpenFor(week.Usual(day), day, starts, ends);
         return exception.IsClosing ? new(OccurrenceCause.CentreClosed, exception.Reason)
-            : IsOpen(week.Usual(day), day, starts) && !IsOpen(said.Times, day, starts) ? new(OccurrenceCause.ShorterHours, exception.Reason)
+            : isShorter ? new(OccurrenceCause.ShorterHours, exception.Reason)
             : null;
     }
+
+    /// <summary>The first closed day of a period; null if there is none.</summary>
+    public static Closing? During(House? house, Period period) =>
+        (from exception in house?.Hours?.Week.Exceptions ?? []
+         where exception.IsClosing && exception.Date <= period.Last && exception.Last >= period.First
+         from day in new Period(exception.Date, exception.Last).Days
+         where day >= period.First && day <= period.Last && house!.Hours!.Week.On(day).Exception!.IsClosing
+         select new Closing(OccurrenceCause.CentreClosed, exception.Reason)).FirstOrDefault();
 
     extension(Occurrence occurrence)
     {
@@ -33,6 +43,8 @@ internal static class Closings
             occurrence with { State = OccurrenceState.RingFirst, Cause = cause, Reason = reason };
     }
 
-    private static bool IsOpen(IEnumerable<TimeOfDay> times, DateOnly day, DateTimeOffset at) =>
-        times.Select(it => WeeklyDates.InstantsOf(day, it)).Any(it => it.Starts <= at && at < it.Ends);
+    /// <summary>How long the door stays open from a start on, until an end at most; zero if it is locked at the start.</summary>
+    private static TimeSpan OpenFor(IEnumerable<TimeOfDay> times, DateOnly day, DateTimeOffset starts, DateTimeOffset ends) =>
+        times.Select(it => WeeklyDates.InstantsOf(day, it)).Where(it => it.Starts <= starts && starts < it.Ends)
+            .Select(it => (it.Ends < ends ? it.Ends : ends) - starts).FirstOrDefault();
 }

@@ -19,8 +19,9 @@ internal sealed class PlacedOffering
         var (place, times) = (view.Facts.Place, view.Facts.Times);
         (View, House) = (view, house);
         OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
-        Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null);
         IsAtCentre = house is not null && Premises.Contain(house, place, OnMap);
+        var isElsewhere = !IsAtCentre && place.Address is not null && house?.Address is not null;
+        Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
         weekdays = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
     }
 
@@ -74,7 +75,7 @@ internal static class OfferingOccurrences
     private static Occurrence WithState(Occurrence date, PlacedOffering offering, WeeklyException? exception, DateOnly today)
     {
         var week = offering.View.Facts.Times;
-        var closing = exception is { DespiteClosing: true } ? null : Closings.Of(offering.House, date.Day, date.Starts);
+        var closing = exception is { DespiteClosing: true } ? null : Closings.Of(offering.House, date.Day, date.Starts, date.Ends);
         return closing switch
         {
             { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(closing.Cause, closing.Reason),

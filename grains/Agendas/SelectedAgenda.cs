@@ -60,7 +60,7 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
     private ImmutableArray<PlacedActivity> Activities() =>
     [
         .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
-            .Where(it => selection.Part != AgendaPart.Offerings || it.StandsInFor.Any())
+            .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
             .Where(it => selection.Network is not { } network || it.View.Profile.Network == network)
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
             .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))

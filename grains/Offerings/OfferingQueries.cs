@@ -43,7 +43,7 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
 
         var (sources, first, now) = (await copy.Current(cancellation), Oslo.DayOf(from), clock.GetUtcNow());
         var dates = offerings.SelectMany(
-            it => Agenda.Of([sources.Placed(it)], [], ImmutableHashSet<(OfferingId, DateOnly)>.Empty, new(first, first.AddDays(days)), now)
+            it => Agenda.Of([sources.Placed(it)], sources.StandingInFor(it), sources.StandIns, new(first, first.AddDays(days)), now)
                 .Where(date => date.Ends > from).Take(limit));
         return new([.. dates.OrderBy(it => it.Starts)], [.. offerings]);
     }

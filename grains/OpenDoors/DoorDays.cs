@@ -56,15 +56,24 @@ internal static class DoorDays
     public static ImmutableArray<DoorDay> Week(CentreHours hours, DateOnly from) =>
         [.. Enumerable.Range(0, DaysOfWeek).Select(it => On(hours, from.AddDays(it)))];
 
-    /// <summary>The days within two months that differ from other weeks. Only their number is limited, not by when somebody last checked the hours.</summary>
-    public static ImmutableArray<DoorDay> Exceptions(CentreHours hours, DateOnly today) =>
-    [
-        .. from number in Enumerable.Range(0, DaysOfExceptions)
-           let date = today.AddDays(number)
-           let day = Said(hours.Week, date)
-           where day.IsUncertain ? hours.Week.Applies(date) : !hours.Week.On(date).Times.SequenceEqual(hours.Week.Usual(date))
-           select day,
-    ];
+    /// <summary>
+    /// The days within two months that differ from other weeks, whenever somebody last checked the hours. A closing is whole, with its weekends and its later
+    /// days: people would come on the day after the last one that they read.
+    /// </summary>
+    public static ImmutableArray<DoorDay> Exceptions(CentreHours hours, DateOnly today)
+    {
+        var horizon = today.AddDays(DaysOfExceptions - 1);
+        var last = hours.Week.Exceptions.Where(it => it.IsClosing && it.Date <= horizon).Select(it => it.Last).Append(horizon).Max();
+        return
+        [
+            .. from date in new Period(today, last).Days
+               let day = Said(hours.Week, date)
+               let planned = hours.Week.On(date)
+               where day.IsUncertain ? hours.Week.Applies(date)
+                   : planned.Exception is { IsClosing: true, Until: not null } || !planned.Times.SequenceEqual(hours.Week.Usual(date))
+               select day,
+        ];
+    }
 
     /// <summary>True if somebody should check the hours, because the site will soon say that people should ring first, or already does.</summary>
     public static bool NeedsCheck(CentreHours hours, DateOnly today) =>

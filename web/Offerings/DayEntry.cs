@@ -33,7 +33,8 @@ public sealed record DayEntry(string Address, string Title, string Language)
         if (occurrence.Activity is not { } activity)
         {
             var (offering, text) = (occurrence.Offering!, occurrence.Offering!.TextIn(at.Words));
-            return new(at.AddressOf(offering), text.Title, text.Language) { Where = offering.WhereIn(at, here), Note = note, Say = say };
+            var place = occurrence.Place.IsElsewhere ? AwayFromCentre(occurrence.Place) : offering.WhereIn(at, here);
+            return new(at.AddressOf(offering), text.Title, text.Language) { Where = place, Note = note, Say = say };
         }
 
         var where = InOneLine(
@@ -49,6 +50,10 @@ public sealed record DayEntry(string Address, string Title, string Language)
             Say = say,
         };
     }
+
+    /// <summary>With the name of its centre instead, people would go there.</summary>
+    private static string? AwayFromCentre(OccurrencePlace place) => InOneLine(
+        place.Venue, place.Address, place.Town is { } town && place.Address!.Contains(town, StringComparison.OrdinalIgnoreCase) ? null : place.Town);
 
     private static string? InOneLine(params string?[] parts) =>
         string.Join(", ", parts.Where(it => !string.IsNullOrEmpty(it))) is { Length: > 0 } line ? line : null;

@@ -43,11 +43,20 @@ internal static class OccurrenceWords
         };
 
         /// <summary>Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing to say.</summary>
-        public string? Why(Occurrence occurrence) =>
-            (words.Of(occurrence.Cause), occurrence.Reason) switch { ({ } cause, { } reason) => $"{cause} {reason}", var (cause, reason) => cause ?? reason };
+        public string? Why(Occurrence occurrence)
+        {
+            var cause = occurrence switch
+            {
+                { Cause: OccurrenceCause.CentreClosed, LastsDays: true } => words["Senteret er stengt noen av dagene.", "Senteret er stengt nokre av dagane."],
+                { Cause: OccurrenceCause.CentreClosed, Reason: { } reason } when reason.StartsWith("Stengt", StringComparison.OrdinalIgnoreCase) => null,
+                { Cause: OccurrenceCause.CalledOff, State: OccurrenceState.RingFirst } => words["Dette kan være avlyst.", "Dette kan vere avlyst."],
+                _ => words.Of(occurrence.Cause),
+            };
+            return cause is not null && occurrence.Reason is not null ? $"{cause} {occurrence.Reason}" : cause ?? occurrence.Reason;
+        }
 
         /// <summary>Null for causes that the state says by itself.</summary>
-        public string? Of(OccurrenceCause? cause) => cause switch
+        private string? Of(OccurrenceCause? cause) => cause switch
         {
             OccurrenceCause.CentreClosed => words["Senteret er stengt.", "Senteret er stengt."],
             OccurrenceCause.ShorterHours => words["Senteret har andre åpningstider denne dagen.", "Senteret har andre opningstider denne dagen."],

@@ -84,9 +84,17 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var coming = AgendaSelection.Coming(at.Today) with { Offering = id, Centres = [offering.Value.Owner] };
         var withSeats = grains.AgendaQueries.Read(
             coming with { Part = AgendaPart.Activities, WithoutCancelled = true, IsFirstOfEach = true }, null, DatesShown, cancellation);
-        var dates = grains.AgendaQueries.Read(coming with { Part = AgendaPart.Offerings }, null, DatesShown, cancellation);
+        var dates = NextDates(coming with { Part = AgendaPart.Offerings }, cancellation);
         var doors = await grains.DoorQueries.Some([offering.Value.Owner], at.Now, cancellation);
-        ShownOffering shown = new(offering.Value, query.Language, (await dates).Items, (await withSeats).Items, doors.FirstOrDefault());
+        ShownOffering shown = new(offering.Value, query.Language, await dates, (await withSeats).Items, doors.FirstOrDefault());
         return (await renderer.Render<OfferingPage>(at, shown)).RightUntilChange(doors.AsSpan());
+    }
+
+    /// <summary>If all of them are cancelled, the date on which it begins again follows.</summary>
+    private async Task<ImmutableArray<Occurrence>> NextDates(AgendaSelection selection, CancellationToken cancellation)
+    {
+        var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
+        return page.Next is null || page.Items.Any(it => !it.IsCancelled) ? page.Items
+            : page.Items.AddRange((await grains.AgendaQueries.Read(selection with { WithoutCancelled = true }, page.Next, 1, cancellation)).Items);
     }
 }

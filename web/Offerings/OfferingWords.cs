@@ -30,8 +30,8 @@ internal static class OfferingWords
         public string NothingThen => words["Ingenting på programmet.", "Ingenting på programmet."];
         public string EmptyWeek => words["Vi vet ikke om noe som skjer da.", "Vi veit ikkje om noko som skjer då."];
         public string NothingNear => words[
-            "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten da.",
-            "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken då."];
+            "Det er langt til nærmeste senter, og vi vet ikke om noe i nærheten disse dagene.",
+            "Det er langt til nærmaste senter, og vi veit ikkje om noko i nærleiken desse dagane."];
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon"];
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg"];

@@ -38,6 +38,9 @@ internal static class DoorWords
             { State: DoorState.Open, Opening: { } opening } => OpenUntil(opening.Closes, words, now),
             { State: DoorState.Open } => words["Åpent nå", "Ope no"],
             { State: DoorState.OpensLater, Opening: { } opening } => $"{words["Åpner i dag kl.", "Opnar i dag kl."]}\u00a0{Clock(opening.Opens)}",
+            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } when Clock(next.Opens) == "0" =>
+                $"{words["Stengt nå. Åpner", "Stengt no. Opnar"]} {NorwegianDates.Soon(NorwegianDates.Local(next.Opens), words, now)}"
+                + words[", fra midnatt", ", frå midnatt"],
             { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } =>
                 $"{words["Stengt nå. Åpner", "Stengt no. Opnar"]} {NorwegianDates.Soon(NorwegianDates.Local(next.Opens), words, now)} kl.\u00a0{Clock(next.Opens)}",
             { State: DoorState.HasClosed } => words["Stengt nå", "Stengt no"],

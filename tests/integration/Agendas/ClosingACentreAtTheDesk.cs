@@ -40,6 +40,19 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
         }
     }
 
+    [Fact]
+    public async Task warns_those_who_sign_up()
+    {
+        var (centre, person) = await Closed();
+        using (person)
+        {
+            var course = (await gateway.Public.Get($"/v1/agenda?from=2099-03-05&to=2099-03-05&centre={centre}")).Items.Single().GetProperty("activity");
+            (await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, ("If-Match", "*"))).IsStatus(200);
+            await person.Open($"/pamelding/{course}");
+            Assert.Contains("Ring før du kommer. Senteret er stengt. Oppussing", person.Text, StringComparison.Ordinal);
+        }
+    }
+
     private async Task<string[]> States(string centre) =>
         [.. (await gateway.Public.Get($"/v1/agenda?from=2099-03-02&centre={centre}")).Items.Select(it => it.GetProperty("state").GetString()!)];
 

@@ -57,6 +57,22 @@ public class ListingWhatIsOn
     }
 
     [Fact]
+    public void keeps_the_other_time_of_a_day_with_seats()
+    {
+        var twice = Cafe.With(it => it with { Times = it.Times.Add(new([DayOfWeek.Tuesday], new(18, 0), new(20, 0))) });
+        var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
+        Assert.Equal([At(Tuesday, 11), At(Tuesday, 17)], Listed(new(Tuesday, Tuesday), Centre, [twice], standIn).Select(it => it.Starts));
+    }
+
+    [Fact]
+    public void doubts_the_seats_of_a_date_that_is_cancelled()
+    {
+        var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
+        var date = Assert.Single(Listed(new(Tuesday, Tuesday), Centre, [Cafe.With(it => it.With(new(Tuesday, null, [], Reason: "Sykdom")))], standIn));
+        Assert.Equal((OccurrenceState.RingFirst, OccurrenceCause.CalledOff, "Sykdom"), (date.State, date.Cause, date.Reason));
+    }
+
+    [Fact]
     public void finds_the_next_date_of_what_begins_in_two_years()
     {
         var later = Cafe.With(it => it with { From = new(2029, 1, 2) });

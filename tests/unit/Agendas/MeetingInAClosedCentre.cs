@@ -41,8 +41,9 @@ public class MeetingInAClosedCentre
 
     [Theory]
     [InlineData(10, OccurrenceState.RingFirst)]
-    [InlineData(14, OccurrenceState.On)]
-    public void is_doubted_if_the_door_closes_earlier_than_it_starts(int closes, OccurrenceState state) =>
+    [InlineData(12, OccurrenceState.RingFirst)]
+    [InlineData(13, OccurrenceState.On)]
+    public void is_doubted_if_the_door_closes_before_it_ends(int closes, OccurrenceState state) =>
         Assert.Equal(state, OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(closes, 0))])), Cafe).State);
 
     [Fact]
@@ -84,6 +85,40 @@ public class MeetingInAClosedCentre
     public void doubts_an_activity_in_the_house_and_cancels_none(string? place, ActivityFormat format, OccurrenceState state) => Assert.Equal(
         state, Assert.Single(Listed(new(Tuesday, Tuesday), closed, [], Course with { Format = format, Profile = Course.Profile with { Place = place } }))
             .State);
+
+    [Fact]
+    public void doubts_an_activity_in_the_daytime_if_the_hours_are_shorter()
+    {
+        var atNoon = Course with { Starts = At(Tuesday, 12), Ends = At(Tuesday, 14) };
+        var occurrence = Assert.Single(Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [new(new(9, 0), new(10, 0))])), [], atNoon));
+        Assert.Equal((OccurrenceState.RingFirst, OccurrenceCause.ShorterHours), (occurrence.State, occurrence.Cause));
+    }
+
+    [Theory]
+    [InlineData(-9, OccurrenceState.On)]
+    [InlineData(9, OccurrenceState.RingFirst)]
+    [InlineData(30, OccurrenceState.On)]
+    public void doubts_an_activity_over_many_days_until_its_closed_days_have_passed(int closedIn, OccurrenceState state)
+    {
+        var exhibition = Course with { Starts = At(Monday.AddDays(-20), 10), Ends = At(Monday.AddDays(20), 15) };
+        var house = Centre.With(new(Monday.AddDays(closedIn), Monday.AddDays(closedIn + 2), []));
+        Assert.Equal(state, Assert.Single(Listed(new(Monday, Monday), house, [], exhibition)).State);
+    }
+
+    [Fact]
+    public void is_announced_to_its_last_day()
+    {
+        var (first, last) = (Monday.AddDays(35), Monday.AddDays(100));
+        var days = DoorDays.Exceptions(Centre.With(new(first, last, [], Reason: "Oppussing")).Hours!, Monday).Where(it => it.Reason == "Oppussing");
+        Assert.Equal(Enumerable.Range(0, 66).Select(first.AddDays), days.Select(it => it.Date));
+    }
+
+    [Fact]
+    public void marks_a_group_at_another_address()
+    {
+        Assert.True(OnTuesday(Centre, Cafe with { Facts = Cafe.Facts with { Place = new("Hamar", null, "Skogveien 4", []) } }).Place.IsElsewhere);
+        Assert.False(OnTuesday(Centre, Cafe).Place.IsElsewhere);
+    }
 
     [Fact]
     public void raises_the_sequence_of_its_calendar()

@@ -99,7 +99,7 @@ public class SayingWhetherADoorIsOpen
     {
         var closed = hours with { Week = hours.Week.With(new(new(2026, 12, 28), new(2027, 1, 3), [], Reason: "Stengt i romjula")) };
         var days = DoorDays.Exceptions(closed, new(2026, 12, 21));
-        Assert.Equal([24, 25, 28, 29, 30, 31, 1], days.Select(it => it.Date.Day));
+        Assert.Equal([24, 25, 28, 29, 30, 31, 1, 2, 3], days.Select(it => it.Date.Day));
         Assert.Equal(["Julaften", "1. juledag", "Stengt i romjula"], days.Select(it => it.Reason).Distinct());
         Assert.True(days[0].IsUncertain);
         Assert.Equal("Julaftan", days[0].ReasonInNynorsk);

@@ -27,14 +27,15 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
         $"{at.Home}/{HoursPages.Path}/stengt/{OfferingForm.Machine(from)}/{OfferingForm.Machine(until)}";
 
     /// <summary>Reads what is affected and not over.</summary>
-    internal static async Task<ShownClosing> Read(IGrainFactory grains, DeskRequest it, DateOnly from, DateOnly until, CancellationToken cancellation)
+    internal static async Task<ShownClosing> Read(IGrainFactory grains, DeskRequest request, DateOnly from, DateOnly until, CancellationToken cancellation)
     {
-        var first = from < it.At.Site.Today ? it.At.Site.Today : from;
+        var first = from < request.At.Site.Today ? request.At.Site.Today : from;
         var planned = until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays ? []
-            : (await grains.AgendaQueries.OfStaff(it.By, it.Organisation, first, until, cancellation)).RemoveAll(one => one.Ends <= it.At.Site.Now);
+            : (await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation))
+                .RemoveAll(it => it.Ends <= request.At.Site.Now);
         return new(
-            from, until, [.. planned.Where(one => one.Activity is null && one.Day >= first && (IsAffected(one) || GoesOn(one)))],
-            [.. planned.Where(one => one is { Activity: not null, Precision: not TimePrecision.Rough })]);
+            from, until, [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || GoesOn(it)))],
+            [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })]);
     }
 
     internal static bool IsAffected(Occurrence date) => date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
@@ -51,32 +52,32 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         new("goOnInClosedCentre", "POST", "/desk/{organisation}/apningstider/stengt/{from}/{until}", Role.Editor, GoOn),
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        await Read(it, cancellation) is { } closing ? await renderer.Desk<ClosingPage>(it.At, closing) : ToHours(it);
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        await Read(request, cancellation) is { } closing ? await renderer.Desk<ClosingPage>(request.At, closing) : ToHours(request);
 
     /// <summary>Says for all dates of one offering on the page that they go on, or takes that back.</summary>
-    private async Task<DeskResponse> GoOn(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> GoOn(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Read(it, cancellation) is not { } closing)
+        if (await Read(request, cancellation) is not { } closing)
         {
-            return ToHours(it);
+            return ToHours(request);
         }
 
-        var (here, answer) = (ShownClosing.AddressOf(it.At, closing.From, closing.Until), it.Text("svar"));
-        if (answer is not ("likevel" or "angre") || !OfferingId.TryFrom(it.Text("tilbud"), out var id)
+        var (here, answer) = (ShownClosing.AddressOf(request.At, closing.From, closing.Until), request.Text("svar"));
+        if (answer is not ("likevel" or "angre") || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
             || closing.Dates.Where(date => date.Offering!.Id == id).Select(date => date.Day).Distinct().ToImmutableArray() is not { IsEmpty: false } days)
         {
             return DeskResponse.To(here);
         }
 
-        var done = await grains.Offering(id).GoOn(it.Command(), days, answer == "likevel", cancellation);
+        var done = await grains.Offering(id).GoOn(request.Command(), days, answer == "likevel", cancellation);
         return done.Succeeded ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
-            : await renderer.Desk<ClosingPage>(it.At.With(done.Refusal), closing);
+            : await renderer.Desk<ClosingPage>(request.At.With(done.Refusal), closing);
     }
 
-    private async Task<ShownClosing?> Read(DeskRequest it, CancellationToken cancellation) =>
-        HoursForm.Day(it.Values["from"]) is { } from && HoursForm.Day(it.Values["until"]) is { } until && from <= until
-            ? await ShownClosing.Read(grains, it, from, until, cancellation) : null;
+    private async Task<ShownClosing?> Read(DeskRequest request, CancellationToken cancellation) =>
+        HoursForm.Day(request.Values["from"]) is { } from && HoursForm.Day(request.Values["until"]) is { } until && from <= until
+            ? await ShownClosing.Read(grains, request, from, until, cancellation) : null;
 
-    private static DeskResponse ToHours(DeskRequest it) => DeskResponse.To($"{it.At.Home}/{HoursPages.Path}");
+    private static DeskResponse ToHours(DeskRequest request) => DeskResponse.To($"{request.At.Home}/{HoursPages.Path}");
 }

@@ -7,13 +7,15 @@ internal static class ClosingWords
 {
     extension(DeskWords words)
     {
-        public string WhatClosingAffects => words["Dette skulle skjedd da", "Dette skulle skjedd då"];
+        public string WhatClosingAffects => words["Dette blir berørt", "Dette blir påverka"];
         public string ClosingLead => words[
-            "Det som er på senteret, er avlyst når dere har stengt. Ved det som er andre steder eller på nett, står det «Ring først». Si fra om noe går likevel.",
-            "Det som er på senteret, er avlyst når de har stengt. Ved det som er andre stader eller på nett, står det «Ring først». Sei frå om noko går likevel."];
+            "Har dere stengt hele dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Si fra om noe går likevel.",
+            "Har de stengt heile dagen, er det som er på senteret, avlyst. Ved det andre står det «Ring først». Sei frå om noko går likevel."];
+        public string DateHasSeats => words["Denne gangen har påmelding. Endre eller avlys den der.", "Denne gongen har påmelding. Endre eller avlys han der."];
+        public string TimesAffected(int number) => words[$"{number} ganger", $"{number} gonger"];
         public string NothingAffected => words["Ingenting er planlagt som dette endrer.", "Ingenting er planlagt som dette endrar."];
         public string GoesOnAnyway => words["Det går likevel", "Det går likevel"];
-        public string GoesOnInClosedCentre => words["Går som planlagt, selv om senteret er stengt.", "Går som planlagt, sjølv om senteret er stengt."];
+        public string GoesOnInClosedCentre => words["Går likevel som planlagt.", "Går likevel som planlagt."];
         public string ActivitiesStay => words[
             "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten hvis du vil avlyse eller flytte den.",
             "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten om du vil avlyse eller flytte han."];

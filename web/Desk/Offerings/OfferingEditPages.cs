@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -135,8 +136,15 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             _ when it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
             _ => offering.ChangeDate(it.Command(), new(day, null, [time], Reason: reason, DespiteClosing: goesOn), cancellation),
         });
-        return done.Succeeded ? Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", "likevel" => "likevel", _ => "avlyst" })
-            : await Page(it.At.With(done.Refusal), stored);
+        if (!done.Succeeded)
+        {
+            return await Page(it.At.With(done.Refusal), stored);
+        }
+
+        var isClosed = answer is "tid" or "angre" && (await ShownClosing.Read(grains, it, day, day, cancellation)).Dates
+            .Any(date => date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date));
+        return isClosed ? DeskResponse.To(ShownClosing.AddressOf(it.At, day, day), "lagret-men-stengt")
+            : Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", "likevel" => "likevel", _ => "avlyst" });
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>

@@ -16,6 +16,7 @@ internal sealed class OfferingMessages : IDeskMessages
         new("tilbud-stemmer", "Takk! Nå vet folk at det stemmer.", "Takk! No veit folk at det stemmer."),
         new("avlyst", "Avlyst denne gangen. Alle andre dager er som før.", "Avlyst denne gongen. Alle andre dagar er som før."),
         new("ny-tid", "Tiden er endret for denne ene dagen.", "Tida er endra for denne eine dagen."),
+        new("lagret-men-stengt", "Lagret, men senteret har ikke åpent da.", "Lagra, men senteret har ikkje ope då."),
         new("likevel", "Lagret. Nettsiden sier at det går som planlagt.", "Lagra. Nettsida seier at det går som planlagt."),
         new("datoer-ute",
             "Lagret. Datoer med egen tid som ikke passer med de nye dagene, er tatt ut. Legg dem inn igjen hvis de fortsatt gjelder.",

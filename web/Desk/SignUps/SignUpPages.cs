@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
@@ -8,6 +9,11 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignUps;
+
+/// <summary>The model of the form for signing up.</summary>
+/// <param name="Activity">The activity.</param>
+/// <param name="Days">What the agenda says of its days.</param>
+public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrence> Days);
 
 /// <summary>The model of a participant's own page.</summary>
 /// <param name="Activity">The activity.</param>
@@ -19,6 +25,9 @@ namespace NetworkBackend.Web.Desk.SignUps;
 public sealed record OwnRegistrationModel(
     ActivityView Activity, RegistrationView Registration, string Code, bool HasOpenEvaluation, bool HasMinutes, MailTrouble Mail)
 {
+    /// <summary>What the agenda says of its days.</summary>
+    public ImmutableArray<Occurrence> Days { get; init; } = [];
+
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
     public bool IsAsked => HasOpenEvaluation && Registration.State is RegistrationState.Registered or RegistrationState.Attended;
 
@@ -48,7 +57,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { } activity ? await Form(it, activity) : DeskResponse.To(it.At.Site.Links.Activities);
+        await Find(it, cancellation) is { } activity ? await Form(it, activity, cancellation) : DeskResponse.To(it.At.Site.Links.Activities);
 
     private async Task<DeskResponse> SignUp(DeskRequest it, CancellationToken cancellation)
     {
@@ -59,7 +68,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         if (!it.HasFormNumber)
         {
-            return await Form(it.With(it.At.Words.OpenFormAgain), activity);
+            return await Form(it.With(it.At.Words.OpenFormAgain), activity, cancellation);
         }
 
         var details = it.Registrant() with { Note = it.TextOrNull("merknad", 1000), Answers = it.Answers() };
@@ -68,7 +77,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             it.Command(), new(mode, Math.Max(1, it.Number("antall") ?? 1), null, null, null) { Details = details }, cancellation);
         if (!signedUp.Succeeded)
         {
-            return await Form(it.With(signedUp.Refusal), activity);
+            return await Form(it.With(signedUp.Refusal), activity, cancellation);
         }
 
         var code = signedUp.Value.PrivateCode!;
@@ -85,7 +94,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
                 it.At, new OwnRegistrationModel(
                     activity, mine, code, (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is { IsOpen: true },
                 (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Succeeded,
-                (await grains.Attention.Undelivered([mine.Id], cancellation)).FirstOrDefault()?.Trouble ?? MailTrouble.None))
+                (await grains.Attention.Undelivered([mine.Id], cancellation)).FirstOrDefault()?.Trouble ?? MailTrouble.None)
+                {
+                    Days = await Days(activity, cancellation),
+                })
             : await WithoutRegistration(it, cancellation);
 
     /// <summary>For a link that does not work. If this very form has replaced it, the second click of a double click leads to the new one.</summary>
@@ -203,6 +215,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
         it.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
 
-    private async Task<DeskResponse> Form(DeskRequest it, ActivityView activity) =>
-        await renderer.Desk<SignUpPage>(it.At, activity);
+    private async Task<DeskResponse> Form(DeskRequest it, ActivityView activity, CancellationToken cancellation) =>
+        await renderer.Desk<SignUpPage>(it.At, new SignUpModel(activity, await Days(activity, cancellation)));
+
+    private async Task<ImmutableArray<Occurrence>> Days(ActivityView activity, CancellationToken cancellation) =>
+        await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
 }
