@@ -18,6 +18,9 @@ public enum Unclear
     /// <summary>Several days with several times or rhythms, and nothing says which belong together.</summary>
     WhichTimes,
 
+    /// <summary>"18–20 eller 16–23": a cell of a plan has other hours than its row.</summary>
+    TwoTimes,
+
     /// <summary>A date, but not whether it returns every week.</summary>
     OneDate,
 
@@ -66,8 +69,14 @@ public enum Unclear
     NoTown,
     NoSuchTown,
     WhichTown,
+
+    /// <summary>The row has no town, but a word in it or above it may be another town than the centre's.</summary>
+    MaybeTown,
     StruckPlace,
     StruckPrice,
+
+    /// <summary>The row has no price, but a text in it or above it names one.</summary>
+    PriceElsewhere,
 }
 
 /// <summary>A question about a row.</summary>

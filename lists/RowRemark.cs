@@ -11,13 +11,16 @@ public enum RemarkKind
     /// <summary>Even or odd weeks end with a year that has 53 weeks, because every second week would be the wrong ones after it.</summary>
     EndsWithWeek53,
 
+    /// <summary>A plan has only starts, so the row ends when the next one starts.</summary>
+    EndAssumed,
+
     /// <summary>The row names no town, so it got the centre's.</summary>
     TownOfCentre,
 
     /// <summary>The row names no address, so it got the centre's.</summary>
     AddressOfCentre,
 
-    /// <summary>A word in the place was read as a town that is far from the centre.</summary>
+    /// <summary>The town after a street address is far from the centre.</summary>
     FarAway,
 
     /// <summary>Text in a column without a heading.</summary>

@@ -46,7 +46,11 @@ internal sealed class ListFileException(ListFileError error) : Exception(error.T
 /// <param name="Name">The name of its sheet, or the number of its table.</param>
 /// <param name="Others">The other sheets or tables with text. They are not read.</param>
 /// <param name="Unseen">What the table has that its author does not see. It is left out.</param>
-internal sealed record ListFile(string Text, string Name, ImmutableArray<string> Others, UnseenParts Unseen);
+internal sealed record ListFile(string Text, string Name, ImmutableArray<string> Others, UnseenParts Unseen)
+{
+    /// <summary>The paragraphs around a table in Word. They are not used.</summary>
+    public ImmutableArray<string> Around { get; init; } = [];
+}
 
 /// <summary>Reads files from spreadsheets and Word.</summary>
 internal static class ListFiles
@@ -111,7 +115,7 @@ internal static class ListFiles
         {
             null => (null, ListFileError.NoTable),
             { Table.Exceeded: { } limit } => (null, limit),
-            var (table, text, _) => (new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen), null),
+            var (table, text, _) => (new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen) { Around = table.Around }, null),
         };
     }
 }

@@ -35,6 +35,9 @@ internal sealed class SeenTable(string name)
     /// <summary>True for the sheet that was shown when the file was saved.</summary>
     public bool IsOpen { get; init; }
 
+    /// <summary>The paragraphs of its document that are not among its rows.</summary>
+    public ImmutableArray<string> Around { get; set; } = [];
+
     public bool HasRules { get; init; }
 
     /// <summary>The limit that the table is beyond; null if it is whole.</summary>

@@ -7,6 +7,9 @@ namespace NetworkBackend.Lists.Rows;
 /// <summary>Says what people mean by the words in the shorter cells.</summary>
 internal static partial class CellWords
 {
+    /// <summary>Each has to be looked up.</summary>
+    private const int MostNames = 6;
+
     /// <summary>Whom it is for, and whether that is all that the text says.</summary>
     public static (ImmutableArray<ForWhom> Whom, bool IsAll) People(string text)
     {
@@ -77,6 +80,24 @@ internal static partial class CellWords
     /// <summary>The word by which a text says that something does not take place; null if it has none.</summary>
     public static string? CalledOffIn(string text) => CalledOff().Match(text) is { Success: true } found ? found.Value : null;
 
+    /// <summary>The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or begin with the word.</summary>
+    public static string? CalledOffInDescription(string text) =>
+        CalledOff().Match(text) is { Success: true } found && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
+        && !Sometimes().IsMatch(text, found.Index + found.Length) ? found.Value : null;
+
+    /// <summary>The same for a line above rows: "Avsluttede tilbud" is about them, but "Kor (avlyst)" and "Stengt i jula" are not.</summary>
+    public static string? CalledOffInHeading(string text) =>
+        CalledOffIn(text) is { } word && (SeveralOfferings().IsMatch(text) || text.Trim(':', '.', '!') == word) ? text : null;
+
+    /// <summary>The amount of money that a text names; null if it has none.</summary>
+    public static string? PriceIn(string text) => Money().Match(text) is { Success: true } found ? found.Value : null;
+
+    /// <summary>The words of a text that may be a town. Somebody's surname, and where a trip goes, are none.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="hasFirst">False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".</param>
+    public static IEnumerable<string> NamesIn(string text, bool hasFirst) =>
+        Name().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);
+
     /// <summary>No price has three decimals, so "1.200" and "1,200" are thousands.</summary>
     private static string Amount(string typed)
     {
@@ -92,8 +113,22 @@ internal static partial class CellWords
         """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Price();
 
-    [GeneratedRegex(@"\b(?:avlyst|utgår|utgått|innstilt|avsluttet|avslutta|nedlagt|lagt ned|på pause|inaktiv|ikke aktiv|cancelled)\b"
-        + @"|^pause$|(?<=\()pause(?=\))",
+    [GeneratedRegex(@"\b(?:avlyste?|utgår|utgåtte?|innstilte?|avslutt(?:et|a|ede)|nedlagte?|lagt ned|på pause|inaktive?|ikke aktive?|cancelled)\b"
+        + @"|^(?:(?:midlertidig|mellombels) )?(?:stengt|(?:ingen|ikke noe|ikkje noko) (?:aktivitet\w*|tilb[uo]d|program))\b|^pause$|(?<=\()pause(?=\))",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex CalledOff();
+
+    [GeneratedRegex(@"\G (?:i \w*ferie|på (?:hellig|heilag|røde|raude)|(?:ved|hvis|dersom|når)\b)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Sometimes();
+
+    [GeneratedRegex(@"\b(?:tilb[uo]d(?:ene|a)?|aktivitet[ea]r|grupper|disse|desse)\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex SeveralOfferings();
+
+    [GeneratedRegex(@"\b[1-9][0-9 .,–-]{0,10}?(?:(?:kr|kroner|nok)\b|,[-–])|\b(?:kr|nok)\.? ?[1-9][0-9]*",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Money();
+
+    [GeneratedRegex(@"\b(?=\p{Lu})(?<!\b(?:til|med|hos) |v/ ?|\S \p{Lu}\p{Ll}+ (?<!Oppmøte |Avdeling |Nav ))\p{L}{2,50}(?:-\p{Lu}\p{L}{1,40})?",
+        RegexOptions.CultureInvariant)]
+    private static partial Regex Name();
 }

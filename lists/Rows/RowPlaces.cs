@@ -43,12 +43,12 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     public static IEnumerable<string> ToLookUp(CentreProfile? centre) => HomeOf(centre) is { } home ? [NameIn(home)] : [];
 
     /// <summary>The texts of a row that may name a town.</summary>
-    public static IEnumerable<string> ToLookUp(string place, string address, string town) =>
-        (town.Length > 0 ? [NameIn(town)] : Mentions(address).Concat(Mentions(place)).Select(it => NameIn(it.Text)))
+    public static IEnumerable<string> ToLookUp(string place, string address, string town, string[] around) =>
+        (town.Length > 0 ? [NameIn(town)] : Mentions(address).Concat(Mentions(place)).Select(it => NameIn(it.Text)).Concat(Names(place, around)))
         .Concat(new[] { town, address, place }.Select(PostcodeIn).OfType<string>()).Where(it => it.Length is > 0 and <= 100);
 
-    /// <summary>Reads the cells of a row about the house, the street address and the town.</summary>
-    public RowPlace Of(string place, string address, string town)
+    /// <summary>Reads the cells of a row about the house, the street address and the town, and the words around them that may be a town.</summary>
+    public RowPlace Of(string place, string address, string town, params string[] around)
     {
         if (address.Length == 0 && (IsOnline(place) || (place.Length == 0 && IsOnline(town))))
         {
@@ -56,6 +56,7 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
 
         var (named, question, remark) = town.Length > 0 ? Named(town, $"{address} {place}") : Mentioned(place, address);
+        question ??= named is null ? AboutOtherTown(Names(IsInHouse(place) ? "" : place, around)) : null;
         if (question is not null || (named ?? FullHome) is not { } there)
         {
             return new(null, question ?? new(Unclear.NoTown));
@@ -93,23 +94,45 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     /// <summary>The town that an address or the name of a house mentions, if any. Many other words are also the name of a place.</summary>
     private (string? Town, RowQuestion? Question, RowRemark? Remark) Mentioned(string place, string address)
     {
-        foreach (var (text, isSure) in Mentions(address).Concat(Mentions(place)))
+        RowQuestion? doubt = null;
+        var hasStreet = Street().IsMatch($"{address}, {place}");
+        foreach (var (text, isSure) in Mentions(address).Concat(Mentions(IsInHouse(place) ? "" : place)))
         {
             if (PostcodeIn(text) is { } postcode && towns.ContainsKey(postcode))
             {
                 return Named(text, $"{address} {place}");
             }
 
-            if (towns.GetValueOrDefault(NameIn(text)) is { } known && Same(known.Name, NameIn(text)) && (isSure || known.Distance <= Near))
+            if (TownCalled(NameIn(text)) is not { } known)
+            {
+                continue;
+            }
+
+            var isFar = known.Names.Length == 1 && known.Distance > Near;
+            if (known.Distance <= Near || (isSure && (!isFar || hasStreet)))
             {
                 var (town, question, _) = Named(text, "");
-                var distance = known.Names.Length == 1 && known.Distance > Near ? known.Distance.Value.ToString(CultureInfo.InvariantCulture) : null;
-                return (town, question, distance is null ? null : new(RemarkKind.FarAway, known.Name, distance));
+                return (town, question, isFar ? new(RemarkKind.FarAway, known.Name, known.Distance!.Value.ToString(CultureInfo.InvariantCulture)) : null);
             }
+
+            doubt ??= IsOwn(known) ? null : new(Unclear.MaybeTown, known.Name);
         }
 
-        return default;
+        return (null, doubt, null);
     }
+
+    /// <summary>Asks about the first of these words that is a town, unless it is the centre's.</summary>
+    private RowQuestion? AboutOtherTown(IEnumerable<string> words) =>
+        words.Select(TownCalled).FirstOrDefault(it => it is not null) is { } known && !IsOwn(known) ? new(Unclear.MaybeTown, known.Name) : null;
+
+    private KnownTown? TownCalled(string name) => towns.GetValueOrDefault(name) is { } known && Same(known.Name, name) ? known : null;
+
+    /// <summary>True for the centre's town, and for a district that the centre has in its name.</summary>
+    private bool IsOwn(KnownTown town) => (Home is { } home && Same(NameIn(home), town.Name)) || centre?.Name.Split(' ').Any(it => Same(it, town.Name)) == true;
+
+    private bool IsInHouse(string place) => Parts(place).All(it => Room().IsMatch(it) || IsCentre(it));
+
+    private static IEnumerable<string> Names(string place, string[] around) => CellWords.NamesIn(place, hasFirst: false).Concat(around);
 
     /// <summary>The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.</summary>
     private static IEnumerable<(string Text, bool IsSure)> Mentions(string text)
@@ -142,7 +165,8 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private bool IsCentre(string part) => Same(part, centre?.Name);
 
     private bool IsOnline(string text) =>
-        Online().IsMatch(text) && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
+        Online().Match(text) is { Success: true } found && !Street().IsMatch(text[found.Length..])
+        && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
 
     private static bool IsOnlyTown(string part, string town) => Parts(town).Any(it => Same(NameIn(it), NameIn(part)));
 
@@ -178,9 +202,18 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     [GeneratedRegex(@"(?:[0-9] ?[A-Za-z]?| i| på) (?<town>\p{Lu}[\p{L} -]+)$", RegexOptions.CultureInvariant)]
     private static partial Regex AfterStreet();
 
-    /// <summary>Only at the beginning: "Storgata 5 og på Teams" is somewhere.</summary>
-    [GeneratedRegex(@"^(?:(?:på|via|over|per|pr\.?|microsoft|google) )?(?:digital\w*|nett(?:et|møte|basert)?|online|teams|zoom|meet|video\w*|telefon|https?)\b",
+    /// <summary>A word with the number of a house. A telephone number, a code and a time are none.</summary>
+    [GeneratedRegex(@"\b(?!\w*(?:kode|rom|ring|telefon|klokk[ae]n?)\b)(?:\p{L}{4,}|gt|vei|veg|vn)\.? [0-9]{1,3}[a-z]?\b(?! ?[0-9]|[.:][0-9])",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex Street();
+
+    /// <summary>Only whole words at the beginning: "Storgata 5 og på Teams", "Videoverkstedet" and "Digital kafé på biblioteket" are somewhere.</summary>
+    [GeneratedRegex("""
+        ^(?:(?:på|via|over|per|pr\.?|microsoft|google)\ )?
+        (?:(?:digital[te]?|video|nett(?:et|basert)?|online|teams|zoom|meet|telefon)[\ -]?(?:møte|samtale|treff|gruppe|konferanse|lenke|link)r?
+        |(?:digital[te]?|video)(?!\ (?!(?:via|over|og|eller|på\ (?:nett|teams|zoom)\w*)\b)\p{L})
+        |nett(?:et|basert)?|online|teams|zoom|meet|telefon|https?)\b(?!-\p{L})
+        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Online();
 
     /// <summary>All of a part: "Frivillighetens hus, 2. etasje" is another house.</summary>

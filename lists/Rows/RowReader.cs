@@ -26,7 +26,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     }
 
     /// <summary>The texts that <see cref="RowPlaces"/> needs the register's answers for.</summary>
-    public IEnumerable<string> TownsIn(ListedRow row, RowFields fields) => RowPlaces.ToLookUp(fields.Place, Joined(row, ListColumn.Address), fields.Town);
+    public IEnumerable<string> TownsIn(ListedRow row, RowFields fields) =>
+        RowPlaces.ToLookUp(fields.Place, Joined(row, ListColumn.Address), fields.Town, NamesAround(row, fields));
 
     /// <summary>Reads a row.</summary>
     /// <param name="row">The row.</param>
@@ -35,8 +36,9 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     public ImportedRow Read(ListedRow row, RowFields fields, RowPlaces places)
     {
         var when = WhenInWords.Read(fields.When, today);
-        var place = places.Of(fields.Place, Joined(row, ListColumn.Address), fields.Town);
-        var question = AboutTexts(row, fields) ?? when.Question ?? AboutTimes(row, fields, when.Times) ?? AboutStrokes(row, fields) ?? place.Question;
+        var place = places.Of(fields.Place, Joined(row, ListColumn.Address), fields.Town, NamesAround(row, fields));
+        var question = AboutTexts(row, fields) ?? when.Question ?? AboutTimes(row, fields, when.Times) ?? AboutStrokes(row, fields) ?? place.Question
+            ?? AboutPrice(row, fields);
         return new(row.Number, row.Name, string.Join(" | ", row.Texts), fields)
         {
             State = question is null ? ImportedState.Ready : ImportedState.Asked,
@@ -45,6 +47,10 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             Facts = question is null ? FactsOf(row, fields, when.Times, place.Place!) : null,
         };
     }
+
+    /// <summary>The words in the name of a row and above it that may be a town, the nearest first.</summary>
+    private static string[] NamesAround(ListedRow row, RowFields fields) =>
+        [.. CellWords.NamesIn(fields.Title, hasFirst: false), .. CellWords.NamesIn(row.Heading, hasFirst: true)];
 
     private RowQuestion? AboutTexts(ListedRow row, RowFields fields)
     {
@@ -68,8 +74,17 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
         string[] elsewhere = [fields.Title, row.Section ?? "", .. table.Texts(row, ListColumn.About), .. table.Texts(row, null)];
         var isWeekly = !times.Times.IsEmpty && times.Times.All(it => it is { Every: 1, OfMonth: null }) && !WhenInWords.SaysEveryWeek(fields.When);
-        return isWeekly && elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) is { } rhythm
-            ? new(Unclear.RhythmElsewhere, rhythm) : null;
+        var rhythm = isWeekly ? elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) : null;
+        var period = isWeekly && times is { From: null, Until: null } ? WhenInWords.PeriodIn(fields.Title) : null;
+        return (rhythm ?? period) is { } said ? new(Unclear.RhythmElsewhere, said) : null;
+    }
+
+    /// <summary>An empty cell means free, unless another text names a price.</summary>
+    private RowQuestion? AboutPrice(ListedRow row, RowFields fields)
+    {
+        string[] elsewhere = [fields.Title, row.Heading, .. table.Texts(row, ListColumn.About), .. table.Texts(row, null)];
+        return fields.Price.Length == 0 && elsewhere.Select(CellWords.PriceIn).FirstOrDefault(it => it is not null) is { } price
+            ? new(Unclear.PriceElsewhere, price) : null;
     }
 
     /// <summary>An empty cell means the centre's house, or free. A struck-out one does not.</summary>
@@ -83,12 +98,17 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)
     {
-        // A description may say "utgår i skoleferien", and is published with it.
-        var about = table.Texts(row, ListColumn.About).Where(it => it.Count(' ') < 2);
-        string[] said = [fields.Title, fields.When, fields.Place, .. about, .. table.Texts(row, null)];
-        if (said.Select(CellWords.CalledOffIn).FirstOrDefault(it => it is not null) is { } word)
+        string[] said = [fields.Title, fields.When, fields.Place, .. table.Texts(row, null)];
+        var calledOff = said.Select(CellWords.CalledOffIn).Concat(table.Texts(row, ListColumn.About).Select(CellWords.CalledOffInDescription))
+            .Concat(row.Heading.Split('\n').Select(CellWords.CalledOffInHeading));
+        if (calledOff.FirstOrDefault(it => it is not null) is { } word)
         {
             yield return new(RemarkKind.CalledOff, word);
+        }
+
+        if (row.IsEndAssumed && fields.When == FieldsOf(row).When)
+        {
+            yield return new(RemarkKind.EndAssumed);
         }
 
         if (table.Unheaded(row).Where(it => it.Any(char.IsLetter) || it.Length > 3).ToArray() is { Length: > 0 } outside)

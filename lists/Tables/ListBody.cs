@@ -12,6 +12,7 @@ internal sealed class ListBody
     private readonly List<string> headings = [];
     private readonly List<ListColumn?> columns = [];
     private readonly List<ListedRow> rows = [];
+    private readonly SectionHeadings above = new();
     private readonly ImmutableArray<string> firstHeadings;
     private readonly ImmutableArray<string> topRow;
 
@@ -40,6 +41,11 @@ internal sealed class ListBody
         }
         else if (!TakeDay(row) && row.Texts.Any(it => it.Any(char.IsLetterOrDigit)))
         {
+            if (row.Texts.Count() > 1)
+            {
+                above.NoteRow();
+            }
+
             var placed = Placed(row);
             var isStruck = placed.Struck.Any(it => columns[it] == ListColumn.Title && placed[it].Length == 0);
             rows.AddRange(isStruck ? [] : [placed]);
@@ -61,6 +67,11 @@ internal sealed class ListBody
         if (texts is [var text] && (WhenInWords.RhythmIn(text) is not null || WhenInWords.SaysEveryWeek(text)))
         {
             section = text;
+        }
+
+        if (texts is [var line])
+        {
+            above.Note(line);
         }
 
         return false;
@@ -112,6 +123,6 @@ internal sealed class ListBody
             cells[place] = cell == CellMarks.Merged && columns[place] != ListColumn.Weekday ? "" : left;
         }
 
-        return row with { Cells = [.. cells], Struck = [.. row.Struck.Select(it => places[it])], Day = day, Section = section };
+        return row with { Cells = [.. cells], Struck = [.. row.Struck.Select(it => places[it])], Day = day, Section = section, Heading = above.Current };
     }
 }

@@ -23,6 +23,12 @@ internal sealed record ListedRow(int Number, ImmutableArray<string> Cells)
     /// <summary>A heading above the row that says how often, such as "Partallsuker"; null for none.</summary>
     public string? Section { get; init; }
 
+    /// <summary>The lines of <see cref="SectionHeadings"/> above the row.</summary>
+    public string Heading { get; init; } = "";
+
+    /// <summary>True if the row of a plan has only a start, and ends when the next one starts.</summary>
+    public bool IsEndAssumed { get; init; }
+
     /// <summary>What the row says, with each merged cell once.</summary>
     public IEnumerable<string> Texts => Cells.Where(it => it.Length > 0 && it != CellMarks.Merged);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 using NetworkBackend.Lists.Times;
 
 namespace NetworkBackend.Lists.Tables;
@@ -8,12 +7,19 @@ namespace NetworkBackend.Lists.Tables;
 /// Reads a plan with a column for each weekday, as it hangs on the wall: the time stands in the cell or at the beginning of the row. What is on several days
 /// at the same time becomes one row of a list.
 /// </summary>
-internal sealed partial class WeekPlan
+internal sealed class WeekPlan
 {
     private const int MostEntries = DayWords.Week * ListedTable.MostRows;
 
     private static readonly char[] aroundTitle = [' ', '\n', ',', ':', ';', '-', '–', '/'];
 
+    private static readonly ListColumn?[] aboutWholeRow =
+    [
+        ListColumn.Weeks, ListColumn.First, ListColumn.Last, ListColumn.Place, ListColumn.Address, ListColumn.Town, ListColumn.ForWhom, ListColumn.Price,
+        ListColumn.Contact, ListColumn.Access, ListColumn.Kind, ListColumn.About,
+    ];
+
+    private readonly SectionHeadings above = new();
     private readonly List<Entry> entries = [];
     private readonly List<string> outside = [];
 
@@ -23,13 +29,16 @@ internal sealed partial class WeekPlan
     private string?[] days;
     private string? section;
 
+    /// <summary>Counts also the entries that only made an earlier one longer.</summary>
+    private int added;
+
     private WeekPlan(ListedRow headings)
     {
         (top, days) = (headings, DaysOf(headings));
         shared =
         [
             .. ListHeadings.Meanings(top.Cells).Select((about, column) => (Column: column, Heading: top[column], About: about))
-                .Where(it => it.About >= ListColumn.First || it.About == ListColumn.Weeks),
+                .Where(it => aboutWholeRow.Contains(it.About)),
         ];
     }
 
@@ -43,15 +52,15 @@ internal sealed partial class WeekPlan
         }
 
         WeekPlan plan = new(top);
-        foreach (var row in rows)
+        foreach (var (index, row) in rows.Index())
         {
-            plan.Add(row, isAbove: row.Number < top.Number);
+            plan.Add(row, rows.ElementAtOrDefault(index + 1), isAbove: row.Number < top.Number);
         }
 
         return plan.AsTable();
     }
 
-    private void Add(ListedRow row, bool isAbove)
+    private void Add(ListedRow row, ListedRow? next, bool isAbove)
     {
         if (!isAbove && ListHeadings.HasDays(row.Cells))
         {
@@ -67,76 +76,99 @@ internal sealed partial class WeekPlan
             cells[column] = cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null ? cells[column - 1] : cells[column];
         }
 
-        var count = entries.Count;
+        var count = added;
         if (!isAbove)
         {
-            AddEntries(row with { Cells = [.. cells.Select(it => it == CellMarks.Merged ? "" : it)] });
+            AddEntries(row with { Cells = [.. cells.Select(it => it == CellMarks.Merged ? "" : it)] }, next);
         }
 
-        if (entries.Count == count)
+        if (added == count)
         {
-            string[] said = [.. row.Texts.Where(it => !IsClosed(Time().Replace(it, "")))];
+            string[] said = [.. row.Texts.Where(it => PlanTimes.StartIn(it) is null && !IsClosed(PlanTimes.Span().Replace(it, "")))];
             outside.AddRange(said);
             NoteSection(said);
+            Array.ForEach(said, above.Note);
+        }
+        else
+        {
+            above.NoteRow();
         }
     }
 
     private void NoteSection(IEnumerable<string> texts) =>
         section = texts.FirstOrDefault(it => WhenInWords.RhythmIn(it) is not null || WhenInWords.SaysEveryWeek(it)) ?? section;
 
-    private void AddEntries(ListedRow row)
+    private void AddEntries(ListedRow row, ListedRow? next)
     {
         var (time, rest) = Beside(row);
+        var end = PlanTimes.StartIn(time) is { } start && next is not null && PlanTimes.StartIn(Beside(next).Time) is { } then && PlanTimes.CanEnd(start, then)
+            ? then : null;
+        time = end is null ? time : $"{time}–{end}";
         ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
         foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null))
         {
+            Entry entry = new(row.Name, DayOf(column)!, rest, time, more.Add(""), section, above.Current) { IsEndAssumed = end is not null };
+
             // With only a tick or a time under the day, the name stands at the beginning of the row.
             var isTick = CellMarks.IsTick(cell);
-            if (isTick || (cell.Length > 0 && Time().Match(cell).Value == cell))
+            if (isTick || (cell.Length > 0 && PlanTimes.Span().Match(cell).Value == cell))
             {
-                Join(new(row.Name, DayOf(column)!, rest, isTick ? time : cell, more.Add(""), section));
+                Join(isTick ? entry : entry with { Time = cell, IsEndAssumed = false });
                 continue;
             }
 
             foreach (var (title, own) in IsClosed(cell) ? [] : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title)))
             {
-                Join(new(row.Name, DayOf(column)!, title, own ?? time, more.Add(rest), section));
+                var named = entry with { Title = title, More = more.Add(rest) };
+                Join(own is not null && PlanTimes.Agree(own, time, hasEnd: end is null)
+                    ? named with { Time = own, IsEndAssumed = false } : named with { OtherTime = own });
             }
         }
     }
 
-    /// <summary>What a row says beside the days: its time, and anything else.</summary>
+    /// <summary>What a row says beside the days: its time or only its start, and anything else.</summary>
     private (string Time, string Other) Beside(ListedRow row)
     {
         bool IsBeside(int column) => DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column);
-        string[] cells = [.. row.Cells.Where((cell, column) => cell.Length > 0 && IsBeside(column))];
+        int[] columns = [.. Enumerable.Range(0, row.Cells.Length).Where(it => row[it] is not ("" or CellMarks.Merged) && IsBeside(it))];
+        string[] cells = [.. columns.Select(it => row[it])];
         var said = cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
             ? string.Join(' ', [$"{from}–{to}", .. rest]) : string.Join(' ', cells);
-        var time = Time().Match(said);
+        var time = PlanTimes.Span().Match(said);
+
+        // Without a heading that says so, "1" and "2" may as well count the rows.
+        if (!time.Success && cells.Length > 0 && PlanTimes.StartIn(cells[0]) is { } start
+            && (cells[0].Length > 2 || ListHeadings.Meanings(top.Cells).ElementAtOrDefault(columns[0]) is ListColumn.When or ListColumn.Starts))
+        {
+            return (start, string.Join(' ', cells[1..]));
+        }
+
         return (time.Value, said.Remove(time.Index, time.Length).Trim());
     }
 
-    /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12.</summary>
+    /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12. If the last of its rows has no end, it has none.</summary>
     private void Join(Entry entry)
     {
+        added++;
         if (entries.Count > MostEntries)
         {
             return;
         }
 
-        var now = Time().Match(entry.Time);
-        var index = !now.Success ? -1 : entries.FindLastIndex(
-            it => it.Day == entry.Day && it.Title == entry.Title && it.Section == entry.Section && it.More.SequenceEqual(entry.More)
-                && Time().Match(it.Time).Groups["to"].Value == now.Groups["from"].Value);
+        var now = PlanTimes.Span().Match(entry.Time);
+        var start = now.Success ? now.Groups["from"].Value : PlanTimes.StartIn(entry.Time);
+        var index = start is null ? -1 : entries.FindLastIndex(it => it.IsSameThing(entry) && PlanTimes.Span().Match(it.Time).Groups["to"].Value == start);
         if (index < 0)
         {
             entries.Add(entry);
+            return;
         }
-        else
+
+        var from = PlanTimes.Span().Match(entries[index].Time).Groups["from"].Value;
+        entries[index] = entries[index] with
         {
-            var before = entries[index];
-            entries[index] = before with { Time = $"{Time().Match(before.Time).Groups["from"].Value}–{entry.Time[now.Groups["to"].Index..]}" };
-        }
+            Time = now.Success ? $"{from}–{entry.Time[now.Groups["to"].Index..]}" : from, IsEndAssumed = entry.IsEndAssumed,
+        };
     }
 
     private ListedTable AsTable() => new(
@@ -145,9 +177,10 @@ internal sealed partial class WeekPlan
             .. entries.GroupBy(it => it.Key).Select((same, index) =>
             {
                 var (first, all) = (same.First(), string.Join(", ", same.Select(it => it.Day).Distinct()));
-                return new ListedRow(index + 1, [first.Title, $"{all} {first.Time}".Trim(), .. first.More])
+                return new ListedRow(index + 1, [first.Title, $"{all} {first.When}".Trim(), .. first.More])
                 {
-                    Name = $"{first.Row}, {first.Day.ToLowerInvariant()}", Section = first.Section,
+                    Name = $"{first.Row}, {first.Day.ToLowerInvariant()}", Section = first.Section, Heading = first.Heading,
+                    IsEndAssumed = first is { IsEndAssumed: true, OtherTime: null },
                 };
             }),
         ])
@@ -169,7 +202,7 @@ internal sealed partial class WeekPlan
     /// <summary>What a cell says: one thing, or several with their times, e.g. "10–12 Kafé 12–14 Tur". What follows the last time belongs to it.</summary>
     private static IEnumerable<(string Title, string? Time)> EntriesIn(string cell)
     {
-        var times = Time().Matches(cell);
+        var times = PlanTimes.Span().Matches(cell);
         if (times.Count == 0)
         {
             return [(cell, null)];
@@ -186,15 +219,21 @@ internal sealed partial class WeekPlan
     private static bool IsClosed(string cell) =>
         !cell.Any(char.IsLetter) || cell.Trim('.', '!', ' ').ToLowerInvariant() is "stengt" or "lukket" or "lukka" or "fri" or "closed";
 
-    /// <summary>"18–25 år" is none.</summary>
-    [GeneratedRegex("""
-        (?:kl\.?\s*)?(?<![0-9])(?<from>[0-9]{1,2}(?:[.:]?[0-9]{2})?)\s*(?:[-\u2010-\u2015\u2212]|til)\s*(?<to>[0-9]{1,2}(?:[.:]?[0-9]{2})?)(?![0-9]|\s*år\b)
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Time();
-
-    private sealed record Entry(string Row, string Day, string Title, string Time, ImmutableArray<string> More, string? Section)
+    private sealed record Entry(string Row, string Day, string Title, string Time, ImmutableArray<string> More, string? Section, string Heading)
     {
+        /// <summary>Numbers in the cell that look like a time, but lie outside that of its row. They may be ages.</summary>
+        public string? OtherTime { get; init; }
+
+        public bool IsEndAssumed { get; init; }
+
+        /// <summary>With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with all of them together.</summary>
+        public string When => OtherTime is null ? Time : PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) ? OtherTime : $"{Time} eller {OtherTime}";
+
         /// <summary>Entries with the same key differ only in their days.</summary>
-        public (string, string, string, string?) Key => (Title.ToLowerInvariant(), Time, string.Join('\t', More), Section);
+        public (string, string, string, string?, string) Key => (Title.ToLowerInvariant(), When, string.Join('\t', More), Section, Heading);
+
+        public bool IsSameThing(Entry other) =>
+            (Day, Title, Section, Heading, OtherTime) == (other.Day, other.Title, other.Section, other.Heading, other.OtherTime)
+            && More.SequenceEqual(other.More);
     }
 }

@@ -21,6 +21,7 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
     public static WhenInWords Read(string text, DateOnly today) =>
         text.Length > Longest ? Ask(Unclear.WhichTimes)
         : OnRequest().IsMatch(text) ? new(WeeklyTimes.None)
+        : TwoTimes().Match(Plain(text)) is { Success: true } two ? Ask(Unclear.TwoTimes, two.Groups["one"].Value, two.Groups["other"].Value)
         : new WhenReader(Plain(text), today).Read();
 
     /// <summary>True for a text that names days and no time, such as "Mandag og torsdag". It stands above the rows of those days.</summary>
@@ -28,6 +29,9 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
 
     /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
     public static string? RhythmIn(string text) => Rhythm().Match(text) is { Success: true } found ? found.Value : null;
+
+    /// <summary>The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null if it has none.</summary>
+    public static string? PeriodIn(string text) => Period().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>True for a heading without which the rows below it would have other times.</summary>
     public static bool IsAboutRowsBelow(string heading) => IsOnlyDays(heading) || RhythmIn(heading) is not null;
@@ -58,6 +62,17 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
         |u?like\s(?:uker|veker)|(?:i|hver|kvar|per|pr\.?)\s(?:måned(?:en)?|månad(?:en)?|mnd)|månedlig|månadleg|every\sother\s\w+|monthly)\b
         """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Rhythm();
+
+    [GeneratedRegex("(?<![0-9.:])(?<one>[0-9.:]+(?: ?(?:-|til) ?[0-9.:]+)?) eller (?:kl[.]? ?)?(?<other>[0-9.:]+ ?(?:-|til) ?[0-9.:]+)",
+        RegexOptions.CultureInvariant)]
+    private static partial Regex TwoTimes();
+
+    [GeneratedRegex("""
+        (?<!(?:hver|kvar|andre)\ )\b(?:uke|veke)(?:ne|\ ?nr\.?)?:?\ ?[0-9]+(?:\ ?[-–]\ ?[0-9]+)?
+        |\b[0-9]{1,2}[./](?:0?[1-9]|1[0-2])(?:[./](?:[0-9]{2}){0,2})?\ ?[-–]\ ?[0-9]{1,2}[./](?:0?[1-9]|1[0-2])\b
+        |\b[0-9]{1,2}\.?\ ?[-–]\ ?[0-9]{1,2}\.\ ?(?:jan|feb|mars|apr|mai|juni|juli|aug|sep|okt|nov|des)\w*
+        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Period();
 
     [GeneratedRegex(@"\b(?:hver uke|kvar veke|ukentlig|vekentleg|every week|weekly)\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex EveryWeek();

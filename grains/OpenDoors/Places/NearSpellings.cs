@@ -9,6 +9,9 @@ internal static class NearSpellings
     /// <summary>From this length on, two letters may be wrong: <c>trondhjem</c>.</summary>
     private const int Long = 8;
 
+    /// <summary>Up to this length, another first letter makes another name (<c>lade</c>, <c>rade</c>). It may be missing, though: <c>jovik</c>.</summary>
+    private const int Short = 6;
+
     /// <summary>Returns how many letters differ; null if it is too many to be the same name.</summary>
     /// <param name="typed">What somebody typed, in lower case and without Norwegian letters.</param>
     /// <param name="name">The name, written in the same way.</param>
@@ -16,6 +19,11 @@ internal static class NearSpellings
     {
         var most = typed.Length < Shortest ? 0 : typed.Length < Long ? 1 : 2;
         if (Math.Abs(typed.Length - name.Length) > most || MissingLetters(typed, name, most + 1) > most)
+        {
+            return null;
+        }
+
+        if (typed.Length is > 0 and <= Short && !name.StartsWith(typed[0]) && !name.EndsWith(typed, StringComparison.Ordinal))
         {
             return null;
         }

@@ -34,9 +34,9 @@ internal static class PlaceVocabulary
     /// <summary>Names that are everyday words too. Beside other words they mean a place only with a capital, a postcode or a public house.</summary>
     public static FrozenSet<string> EverydayWords { get; } = Set(
         "ask berg bru bud bø bøn dal dalen drag eid enger fall fet fjell fjord fjæra flora flå frei gran grua hagan hell helle hennes herre hol hole holme hov",
-        "hå hørte ise jar jordet kapp kil kjeller kjenn kleppe knapper kurland leira lena ler lund lunde løken malm marker maze mo moen myra napp nes nesset",
-        "nå orre paradis plassen re reine rena roa roald runde sand sander sekken sel selje seter ski skjold skare skåla sletta son stad stange stokke stol",
-        "strand stranda strømmen stø støtt sund tangen tau time tinn torp tretten tro vang vik voll vollen våge ål ålen ås åsen øye øyer");
+        "hå hørte ise jar jordet kapp kil kjeller kjenn kleppe knapper kurland lade leira lena ler lund lunde løken løkka malm marker maze mo moen myra napp",
+        "nes nesset nå orre paradis plassen re reine rena roa roald runde sand sander sekken sel selje seter ski skjold skare skåla sletta son stad stange",
+        "stokke stol strand stranda strømmen stø støtt sund tangen tau time tinn torp tretten tro vang vik voll vollen våge ål ålen ås åsen øye øyer");
 
     private static FrozenSet<string> Set(params string[] lines) =>
         lines.SelectMany(it => it.Split(' ')).SelectMany(PlaceSpelling.Typed).ToFrozenSet(StringComparer.Ordinal);

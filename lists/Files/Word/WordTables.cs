@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml;
+using NetworkBackend.Lists.Rows;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Lists.Times;
 
@@ -16,9 +17,15 @@ internal sealed class WordTables(WordStyles styles)
 
     private const int WidestCell = 1000;
     private const int MostRowsInCell = 10;
+    private const int MostParagraphs = 200;
+    private const int LongestParagraph = 500;
+
+    /// <summary>So many paragraphs before a table can be about its rows.</summary>
+    private const int MostCaptions = 5;
 
     private readonly List<Table> tables = [];
-    private string paragraph = "";
+    private readonly List<string> paragraphs = [];
+    private string[] captions = [];
     private int keptRows;
 
     /// <summary>The tables. Those with the same first row are one list, which goes on after a page break or a heading.</summary>
@@ -31,19 +38,22 @@ internal sealed class WordTables(WordStyles styles)
         }
 
         return document.tables.Index().GroupBy(it => string.Join('\t', it.Item.Rows[0].Cells.Select(cell => cell.Text)), StringComparer.OrdinalIgnoreCase)
-            .Select(same => Joined(string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"), same.Select(it => it.Item)));
+            .Select(same => document.Joined(string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"), same.Select(it => it.Item)));
     }
 
-    private static SeenTable Joined(string name, IEnumerable<Table> parts)
+    private SeenTable Joined(string name, IEnumerable<Table> parts)
     {
         SeenTable seen = new(name);
+        List<string> taken = [];
         var above = 0;
         foreach (var table in parts)
         {
             // With a table for each day, the day stands above it. So does "Partallsuker", which the preview then shows.
-            if (table.Caption.Length > 0 && (above > 0 || WhenInWords.IsAboutRowsBelow(table.Caption)))
+            var isFirst = above == 0;
+            foreach (var caption in table.Captions.Where((it, index) => IsAboutRows(it) || (!isFirst && index == table.Captions.Length - 1)))
             {
-                seen.Add(++above, [table.Caption]);
+                seen.Add(++above, [caption]);
+                taken.Add(caption);
             }
 
             WordGrid grid = new(table.Rows.MaxBy(it => it.Cells.Length)!.Cells);
@@ -65,7 +75,22 @@ internal sealed class WordTables(WordStyles styles)
             above += table.Rows[^1].Number;
         }
 
+        seen.Around = [.. paragraphs.Except(taken).Select(it => ListText.Tidy(CellMarks.WithoutStruck(it))).Where(it => it.Any(char.IsLetterOrDigit))];
         return seen;
+    }
+
+    private static bool IsAboutRows(string caption) =>
+        WhenInWords.IsAboutRowsBelow(caption) || CellWords.CalledOffInHeading(caption) is not null || CellWords.PriceIn(caption) is not null
+        || CellWords.NamesIn(caption, hasFirst: false).Any();
+
+    private void Keep(string paragraph)
+    {
+        var said = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
+        captions = [.. captions.TakeLast(MostCaptions - 1), said];
+        if (paragraphs.Count < MostParagraphs)
+        {
+            paragraphs.Add(said);
+        }
     }
 
     private void ReadBlocks(XmlReader xml)
@@ -76,7 +101,10 @@ internal sealed class WordTables(WordStyles styles)
             {
                 WordText text = new(styles, ReadTable);
                 text.Read(xml);
-                paragraph = element == "tbl" ? "" : text.ToString() is { Length: > 0 } said ? said : paragraph;
+                if (element == "p" && text.ToString() is { Length: > 0 } said)
+                {
+                    Keep(said);
+                }
             }
             else
             {
@@ -88,8 +116,8 @@ internal sealed class WordTables(WordStyles styles)
     /// <summary>Keeps a table, and returns its text for the cell that it may stand in.</summary>
     private string ReadTable(XmlReader xml)
     {
-        Table table = new(paragraph, []);
-        paragraph = "";
+        Table table = new(captions, []);
+        captions = [];
         WordCell[] above = [];
         foreach (var (index, _) in Within(xml, "tr").Index())
         {
@@ -174,5 +202,5 @@ internal sealed class WordTables(WordStyles styles)
 
     private sealed record Row(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);
 
-    private sealed record Table(string Caption, List<Row> Rows);
+    private sealed record Table(string[] Captions, List<Row> Rows);
 }

@@ -52,6 +52,14 @@ public class ReadingRows
     [InlineData("Våler, Innlandet;;", "Våler, Innlandet||"), InlineData(";Storgata 5, 2436 Våler;Våler", "Våler||Storgata 5, 2436 Våler")]
     [InlineData(";;Våler", "WhichTown"), InlineData("Storgata 5, Våler;;", "WhichTown"), InlineData(";;Elvrum", "NoSuchTown")]
     [InlineData("Teams;;Hamar", "|Teams|"), InlineData("Storgata 5 og på Teams;;", "Hamar||Storgata 5 og på Teams")]
+    [InlineData("Kongsvinger bibliotek;;", "MaybeTown"), InlineData("Nav Kongsvinger;;", "MaybeTown"), InlineData("Tynset frivilligsentral;;", "MaybeTown")]
+    [InlineData("Åsen;;", "MaybeTown"), InlineData("Grillplassen på Stranda;;", "MaybeTown"), InlineData("Nye Trondheim klatresenter;;", "MaybeTown")]
+    [InlineData("Stranda;;Hamar", "Hamar||Stranda"), InlineData("Nav Kongsvinger;;Kongsvinger", "Kongsvinger||Nav Kongsvinger")]
+    [InlineData("Hamar Strand;;", "Hamar||Hamar Strand"), InlineData("Rom Bergen;;", $"Hamar|Rom Bergen|{Previews.Address}")]
+    [InlineData("Videoverkstedet;;", "Hamar||Videoverkstedet"), InlineData("Digitalverkstedet på biblioteket;;", "Hamar||Digitalverkstedet på biblioteket")]
+    [InlineData("Teams / Storgata 5;;", "Hamar||Teams / Storgata 5"), InlineData("Digital kafé på biblioteket;;", "Hamar||Digital kafé på biblioteket")]
+    [InlineData("Digitalt;;", "|Digitalt|"), InlineData("Videomøte;;", "|Videomøte|"), InlineData("Digitalt på Teams;;", "|Digitalt på Teams|")]
+    [InlineData("Telefon 116 123;;", "|Telefon 116 123|"), InlineData("Teams-møte;;", "|Teams-møte|"), InlineData("Zoom, kode 123;;", "|Zoom, kode 123|")]
     public void gives_the_centres_address_only_to_what_is_in_its_house(string cells, string place)
     {
         var row = Previews.Of($"Navn;Når;Sted;Adresse;Kommune\nKor;mandag 18-20;{cells}")[0];
@@ -61,10 +69,48 @@ public class ReadingRows
 
     [Theory]
     [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre)]
-    [InlineData("Sted", "Stranda", RemarkKind.FarAway)]
+    [InlineData("Sted", "Storgata 5, Trondheim", RemarkKind.FarAway)]
     [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
     public void says_what_it_assumes_or_leaves_out(string heading, string cell, RemarkKind remark) =>
         Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it => it.Kind == remark);
+
+    [Theory]
+    [InlineData("Navn;Når;Beskrivelse\nKor;mandag 18-20;Avlyst inntil videre", true), InlineData("Navn;Når;Info\nKor;mandag 18-20;Avlyst ut januar", true)]
+    [InlineData("Navn;Når;Info\nKor;mandag 18-20;Utgår i skoleferien", false), InlineData("Navn;Når;Info\nKor;mandag 18-20;Blir aldri avlyst av regn", false)]
+    [InlineData(";Man;Tir;Ons\n10-12;Stengt for rengjøring", true), InlineData(";Man;Tir;Ons\n10-12;Ingen aktivitet", true)]
+    [InlineData(";Man;Tir;Ons\n10-12;Lukket gruppe", false), InlineData(";Man;Tir;Ons\nTilbud på pause\n10-12;Kor", true)]
+    [InlineData("Navn;Når\nAvsluttede tilbud;\nKor;mandag 18-20", true), InlineData("Navn;Når\nTur (avlyst);\nKor;mandag 18-20", false)]
+    [InlineData("Navn;Når\nAvsluttede tilbud;\nTur;mandag 10-12\nNye tilbud;\nKor;mandag 18-20", false)]
+    public void notices_what_is_called_off(string list, bool isCalledOff) =>
+        Assert.Equal(isCalledOff, Previews.Of(list)[^1].Remarks.Any(it => it.Kind == RemarkKind.CalledOff));
+
+    [Theory]
+    [InlineData("Navn;Når\nTilbud i Gjøvik;\nKor;mandag 18-20", "MaybeTown Gjøvik")]
+    [InlineData("Gjøvik\nVåren 2027\nNavn;Når\nKor;mandag 18-20", "MaybeTown Gjøvik")]
+    [InlineData("Navn;Når\nTilbud i Gjøvik;\nTur;mandag 10-12\nTilbud i Hamar;\nKor;mandag 18-20", null)]
+    [InlineData("Navn;Når;By\nTilbud i Gjøvik;\nKor;mandag 18-20;Gjøvik", null), InlineData("Kontakt Kari Lund\nNavn;Når\nKor;mandag 18-20", null)]
+    [InlineData(";Man;Tir;Ons\n10-12;Trim (Elverum)", "MaybeTown Elverum")]
+    [InlineData(";Man;Tir;Ons\n10-12;\"Tur\nOppmøte Gjøvik stasjon\"", "MaybeTown Gjøvik")]
+    [InlineData(";Man;Tir;Ons\n10-12;Ski og kaffe", null), InlineData(";Man;Tir;Ons\n10-12;Tur til Lillehammer", null)]
+    [InlineData(";Man;Tir;Ons\n10-12;Quiz 50 kr", "PriceElsewhere 50 kr"), InlineData(";Man;Tir;Ons\n10-12;Quiz 10-20 kr", "PriceElsewhere 10-20 kr")]
+    [InlineData("Alt koster kr 30\nNavn;Når\nKor;mandag 18-20", "PriceElsewhere kr 30"), InlineData("Navn;Når;Pris\nQuiz 50 kr;mandag 18-20;50", null)]
+    public void asks_about_a_town_or_a_price_in_a_name_or_a_heading(string list, string? question) =>
+        Assert.Equal(question, Previews.Of(list)[^1].Question is { } asked ? $"{asked.Kind} {asked.About[0]}" : null);
+
+    [Theory]
+    [InlineData("14-16;Yoga (uke 2-12)", "Yoga (uke 2-12) RhythmElsewhere"), InlineData("14-16;Trim 12.1-23.3", "Trim 12.1-23.3 RhythmElsewhere")]
+    [InlineData("14-16;Kurs 5.-26. mai", "Kurs 5.-26. mai RhythmElsewhere"), InlineData("18-20;Ungdomsgruppe 16-23", "Ungdomsgruppe TwoTimes")]
+    [InlineData("18-20;Ungdom 18-23", "Ungdom TwoTimes"), InlineData("10-14;Lunsj 11.30-12", "Lunsj 1 11:30-12:00")]
+    [InlineData("10-12;Kafé 10-14\n12-14;Kafé 10-14", "Kafé 1 10:00-14:00"), InlineData(";Kafé hver uke 10-12", "Kafé hver uke 1 10:00-12:00")]
+    [InlineData("09:00;Frokost;Tur\n10:00;;Tur\n11:00;Kor", "Frokost 1 09:00-10:00; Tur 2 09:00-11:00; Kor NoEnd")]
+    [InlineData("9;Kafé\n10;Kafé", "Kafé NoEnd"), InlineData("kl. 10;Kafé\nkl. 18;Kor 18-20", "Kafé NoEnd; Kor 1 18:00-20:00")]
+    [InlineData("10:00;Tur 10-14;Unge 16-23\n11:00", "Tur 1 10:00-14:00; Unge TwoTimes")]
+    public void takes_the_time_of_a_plan_from_the_row_or_the_cell_or_asks(string rows, string read) =>
+        Assert.Equal(read, Previews.Times($"Kl.;Mandag;Tirsdag;Onsdag\n{rows}"));
+
+    [Fact]
+    public void says_that_the_next_row_of_a_plan_gave_the_end() => Assert.Equal(
+        [RemarkKind.EndAssumed, RemarkKind.AddressOfCentre], Previews.Of("Kl.;Man;Tir;Ons\n09:00;Frokost\n10:00")[0].Remarks.Select(it => it.Kind));
 
     [Theory]
     [InlineData("1 200", "1 200 kr"), InlineData("1.200", "1 200 kr"), InlineData("25.5", "25,50 kr"), InlineData("1.200,50", "1 200,50 kr")]

@@ -51,6 +51,18 @@ public class ReadingWord
     }
 
     [Fact]
+    public void keeps_the_text_around_the_table()
+    {
+        static string Paragraph(string text) => $"<w:p>{Run(text)}</w:p>";
+        const string Footnote = "* Bare første lørdag i måneden. Alle tilbud koster 30 kr.";
+
+        var file = ListFiles.Read(Word(Paragraph("Annenhver uke, fra 11. januar") + Paragraph("Velkommen!") + Table(head, cafe) + Paragraph(Footnote))).File!;
+
+        Assert.Equal(["Velkommen!", Footnote], file.Around.ToArray());
+        Assert.Equal("Kafé RhythmElsewhere", Previews.Times(file.Text));
+    }
+
+    [Fact]
     public void finds_the_list_in_a_table_that_lays_out_the_page() =>
         Assert.Equal(Cafe, Previews.Times(Word(Table(TableRow($"Velkommen;{Table(head, $"<w:sdt><w:sdtContent>{cafe}</w:sdtContent></w:sdt>")}")))));
 

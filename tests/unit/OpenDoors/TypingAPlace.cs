@@ -40,6 +40,8 @@ public class TypingAPlace
     [InlineData("Åsane", "Bergen")]
     [InlineData("Madla", "Stavanger")]
     [InlineData("Lerkendal", "Trondheim")]
+    [InlineData("Sotra", "Bergen"), InlineData("Lade", "Trondheim"), InlineData("Løkka", "Oslo"), InlineData("Fr.stad", "Fredrikstad")]
+    [InlineData("T-heim", "Trondheim"), InlineData("Værnes", "Stjørdal"), InlineData("Flesland", "Bergen")]
     [InlineData("Lenvik", "Finnsnes")]
     [InlineData("Skedsmo", "Lillestrøm")]
     [InlineData("Orkdal", "Orkanger")]
@@ -102,6 +104,11 @@ public class TypingAPlace
         Assert.Equal((name, true, true), (sought.Name, sought.IsGuess, sought.IsArea));
         Assert.NotEmpty(sought.Others);
     }
+
+    [Theory]
+    [InlineData("lade", "rade", null), InlineData("theim", "aheim", null), InlineData("jovik", "gjovik", 1), InlineData("hamr", "hamar", 1)]
+    [InlineData("cristiansand", "kristiansand", 1)]
+    public void keeps_the_first_letter_of_a_short_name(string typed, string name, int? wrong) => Assert.Equal(wrong, NearSpellings.Between(typed, name));
 
     [Fact]
     public void finds_nothing_in_texts_without_a_place() => Assert.All(

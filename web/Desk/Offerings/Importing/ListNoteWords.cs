@@ -10,7 +10,7 @@ namespace NetworkBackend.Web.Desk.Offerings.Importing;
 internal static class ListNoteWords
 {
     private const int MostNamed = 12;
-    private const int LongestQuote = 120;
+    private const int LongestQuote = 200;
     private const int Letters = 26;
 
     extension(DeskWords words)
@@ -30,7 +30,7 @@ internal static class ListNoteWords
                     table.StruckRows.Select(Number), ""),
                 (words["Disse kolonnene blir ikke brukt:", "Desse kolonnane blir ikkje brukte:"], table.Unused.Select(Short), ""),
                 (words["Dette står utenfor tabellen, og blir ikke brukt:", "Dette står utanfor tabellen, og blir ikkje brukt:"],
-                    table.Outside.Distinct().Select(Quoted), ""),
+                    table.Outside.Union(file?.Around ?? []).Select(Quoted), ""),
             ];
             var said = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.Several([.. it.Named])}.{it.End}");
             return !unseen.HasRules ? said : said.Prepend(words[
@@ -48,6 +48,9 @@ internal static class ListNoteWords
                 RemarkKind.EndsWithWeek53 => words[
                     $"Partalls- og oddetallsuker blir lagret som annenhver uke. Det stemmer til {about[1]}, for {about[0]} har 53 uker. Da må dere legge det inn på nytt.",
                     $"Partals- og oddetalsveker blir lagra som annakvar veke. Det stemmer til {about[1]}, for {about[0]} har 53 veker. Då må de leggje det inn på nytt."],
+                RemarkKind.EndAssumed => words[
+                    "Planen sier bare når det begynner. Vi har satt slutten til der neste rad begynner.",
+                    "Planen seier berre når det byrjar. Vi har sett slutten til der neste rad byrjar."],
                 RemarkKind.TownOfCentre => words[
                     $"Vi fant ingen by i raden, så vi har satt {about[0]}.", $"Vi fann ingen by i rada, så vi har sett {about[0]}."],
                 RemarkKind.AddressOfCentre => words[
@@ -58,7 +61,7 @@ internal static class ListNoteWords
                 RemarkKind.OutsideColumns =>
                     words["Dette har ingen overskrift, og blir ikke tatt med: ", "Dette har inga overskrift, og blir ikkje teke med: "]
                     + $"{words.Several([.. about.Select(Quoted)])}.",
-                RemarkKind.CalledOff => words[$"Det står «{about[0]}» i raden.", $"Det står «{about[0]}» i rada."],
+                RemarkKind.CalledOff => words[$"Det står «{about[0]}» i listen.", $"Det står «{about[0]}» i lista."],
                 _ => words[
                     "Dere har et tilbud med samme navn, men annen tid eller annet sted.",
                     "De har eit tilbod med same namn, men anna tid eller annan stad."],

@@ -20,8 +20,11 @@ internal static class ListQuestionWords
                     $"Når slutter det? Skriv begge tidene, ikke bare «{about[0]}».",
                     $"Når sluttar det? Skriv begge tidene, ikkje berre «{about[0]}»."],
                 Unclear.MorningOrEvening => words[
-                    $"Er «{about[0]}» om morgenen eller kvelden? Skriv for eksempel «{about[1]}», eller med null foran hvis det er tidlig: «06–08».",
-                    $"Er «{about[0]}» om morgonen eller kvelden? Skriv til dømes «{about[1]}», eller med null framfor om det er tidleg: «06–08»."],
+                    $"Mener dere «{about[1]}»? Skriv det i stedet for «{about[0]}». Tider om natten eller tidlig om morgenen får null foran: «06–08».",
+                    $"Meiner de «{about[1]}»? Skriv det i staden for «{about[0]}». Tider om natta eller tidleg om morgonen får null framfor: «06–08»."],
+                Unclear.TwoTimes => words[
+                    $"Er tiden «{about[0]}» eller «{about[1]}»? La bare den riktige stå. Er det andre en alder, så skriv den i navnet.",
+                    $"Er tida «{about[0]}» eller «{about[1]}»? La berre den rette stå. Er det andre ein alder, så skriv han i namnet."],
                 Unclear.EndsBeforeItStarts => words[
                     $"«{about[0]}» slutter ikke etter at det begynner. Skriv for eksempel «{about[1]}», eller «{about[0]} neste dag» hvis det varer over natten.",
                     $"«{about[0]}» sluttar ikkje etter at det byrjar. Skriv til dømes «{about[1]}», eller «{about[0]} neste dag» om det varer over natta."],
@@ -65,7 +68,7 @@ internal static class ListQuestionWords
                 Unclear.RhythmElsewhere => words[
                     $"Det står «{about[0]}» i listen, men ikke ved tiden. Skriv det ved tiden, eller skriv «hver uke» der.",
                     $"Det står «{about[0]}» i lista, men ikkje ved tida. Skriv det ved tida, eller skriv «kvar veke» der."],
-                Unclear.NoName => words["Skriv et navn på opptil 300 tegn.", "Skriv eit namn på opptil 300 teikn."],
+                Unclear.NoName => words["Hva heter tilbudet? Navnet kan ha opptil 300 tegn.", "Kva heiter tilbodet? Namnet kan ha opptil 300 teikn."],
                 Unclear.BrokenCharacter => words[
                     $"Et tegn er ødelagt i filen. Skriv det riktig her, eller under «{words.ListAsText}».",
                     $"Eit teikn er øydelagt i fila. Skriv det rett her, eller under «{words.ListAsText}»."],
@@ -82,6 +85,12 @@ internal static class ListQuestionWords
                 Unclear.WhichTown => words[
                     $"Flere steder heter {about[0]}. Skriv {choices} som by eller kommune.",
                     $"Fleire stader heiter {about[0]}. Skriv {choices} som by eller kommune."],
+                Unclear.MaybeTown => words[
+                    $"Det står «{about[0]}» i listen. Er tilbudet på stedet som heter det? Skriv riktig by eller kommune.",
+                    $"Det står «{about[0]}» i lista. Er tilbodet på staden som heiter det? Skriv rett by eller kommune."],
+                Unclear.PriceElsewhere => words[
+                    $"Det står «{about[0]}» i listen, men ikke som pris. Skriv hva det koster, eller «gratis».",
+                    $"Det står «{about[0]}» i lista, men ikkje som pris. Skriv kva det kostar, eller «gratis»."],
                 Unclear.StruckPlace => words[
                     "Stedet er overstrøket. Skriv hvor det er nå, for eksempel «Senteret».",
                     "Staden er overstroken. Skriv kvar det er no, til dømes «Senteret»."],
