@@ -24,11 +24,15 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
 {
     private const long MostBytes = 64_000_000;
     private const int MostAddresses = 4096;
+    private const long MostHotBytes = 16_000_000;
     private const int LongestAddress = 256;
     private static readonly TimeSpan longest = TimeSpan.FromMinutes(1);
     private static readonly StringValues cacheControl = "public, no-cache";
     private readonly MemoryCache made = new(new MemoryCacheOptions { SizeLimit = MostBytes });
     private readonly ConcurrentDictionary<string, MadePage> hot = new(StringComparer.Ordinal);
+
+    /// <summary>The bytes that were added to <see cref="hot"/> since it was last emptied. It keeps pages that the cache has dropped.</summary>
+    private long hotBytes;
 
     /// <summary>Serves the page from the cache if nothing has changed; otherwise null.</summary>
     public Task? TryServe(HttpContext http)
@@ -123,9 +127,10 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
             return;
         }
 
-        if (hot.Count >= MostAddresses)
+        if (Interlocked.Add(ref hotBytes, page.Representation.Body.Length) > MostHotBytes || hot.Count >= MostAddresses)
         {
             hot.Clear();
+            Volatile.Write(ref hotBytes, page.Representation.Body.Length);
         }
 
         hot[address] = page;
