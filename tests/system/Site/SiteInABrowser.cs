@@ -34,7 +34,9 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     internal static async Task Follow(ILocator link)
     {
         await link.ClickAsync();
-        await link.Page.WaitForLoadStateAsync();
+
+        // Asks the page. Waiting for its load event can miss it.
+        await Tests.Waiting.Until(async () => await link.Page.EvaluateAsync<string>("document.readyState") == "complete");
     }
 
     /// <summary>Opens a sign-in link and presses the button.</summary>
