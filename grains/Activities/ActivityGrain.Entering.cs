@@ -214,7 +214,7 @@ internal sealed partial class ActivityGrain
             return (who, true, null);
         }
 
-        var isWithinScopes = (await WithinScopes(by, cancellation))(id);
+        var isWithinScopes = !(await WithinScopes(by, [id], cancellation)).IsEmpty;
         var refusal = isWithinScopes && IsPartnerOf(by, who) ? null
             : !IsOrganiser(by) ? NotEvenReading(by, ActivityRefusals.ForOthers)
             : !isWithinScopes || of.Seats.Find(id) is null ? ActivityRefusals.NoRegistration

@@ -45,8 +45,7 @@ internal sealed partial class ActivityGrain
             return null;
         }
 
-        var isWithinScopes = await WithinScopes(command.By, cancellation);
-        var known = await registrants.Of([.. (await registrants.Of(Id, person, cancellation)).Where(isWithinScopes)], cancellation);
+        var known = await registrants.Of(await WithinScopes(command.By, await registrants.Of(Id, person, cancellation), cancellation), cancellation);
         var earlier = known.Keys.Select(seats.Find).OfType<Registration>().OrderByDescending(it => it.Order).ToArray();
 
         // A key that only writes can have used the same id again, because it must not learn of the first use.
@@ -69,8 +68,9 @@ internal sealed partial class ActivityGrain
             return IsSame(who, sent) ? View(Journal.Durable, cancelled, who) with { WasThere = true } : OtherName(cancelled, who, sent);
         }
 
-        var gone = (await registrants.Left(Id, person, cancellation)).Where(it => isWithinScopes(it.Registration));
-        return gone.MaxBy(it => seats.Find(it.Registration)?.Order) is not { } left
+        var gone = await registrants.Left(Id, person, cancellation);
+        var visible = await WithinScopes(command.By, gone.Select(it => it.Registration), cancellation);
+        return gone.Where(it => visible.Contains(it.Registration)).MaxBy(it => seats.Find(it.Registration)?.Order) is not { } left
             || seats.Find(left.Registration) is not { } erased ? null
             : left.Name is null || left.Name == registrants.NameOf(sent.Details.Name!) ? View(Journal.Durable, erased) with { WasThere = true }
             : Refused(ActivityRefusals.OtherName, erased, null);

@@ -16,8 +16,8 @@ internal sealed partial class ActivityGrain
         async Task<Outcome<RegistrationView>> Once()
         {
             var same = sent.IsNamesake ? [] : await Namesakes(command.By, sent, cancellation);
-            var isWithinScopes = await WithinScopes(command.By, cancellation);
-            if (await Known(command, person, sent, [.. same.Where(it => isWithinScopes(it.Registration))], cancellation) is { } known)
+            var visible = await WithinScopes(command.By, same.Select(it => it.Registration), cancellation);
+            if (await Known(command, person, sent, [.. same.Where(it => visible.Contains(it.Registration))], cancellation) is { } known)
             {
                 return known;
             }
@@ -95,8 +95,8 @@ internal sealed partial class ActivityGrain
     {
         var to = sent.Details!;
         var isAny = to.ExternalId is null && IsOrganiser(by);
-        return [.. (await registrants.Entered(Id, cancellation)).Where(it => registrants.IsNamed(it, to.Name!)
-            && (Same(it.Details!.Email, to.Email, Contact.Address), Same(it.Details.Phone, to.Phone, Contact.Digits)) is var (email, phone)
+        return [.. (await registrants.Named(Id, to.Name!, cancellation)).Where(it =>
+            (Same(it.Details!.Email, to.Email, Contact.Address), Same(it.Details.Phone, to.Phone, Contact.Digits)) is var (email, phone)
             && (email == true || phone == true || IsOneId(it.Details.ExternalId, to.ExternalId)
                 || (sent.IdsMoved && email is null && phone is null && (isAny || registrants.IsBy(by, it)))))];
 

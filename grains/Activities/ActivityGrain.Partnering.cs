@@ -35,17 +35,10 @@ internal sealed partial class ActivityGrain
     private bool IsPartnerOf(Caller by, [NotNullWhen(true)] Registrant? who) =>
         who is not null && Journal.Durable.State.IsCoOrganiser(by) && registrants.IsBy(by, who);
 
-    /// <summary>Which registrations the scopes of the caller's key let it know of: all, or without the permission to read those that it made.</summary>
-    private async Task<Func<RegistrationId, bool>> WithinScopes(Caller by, CancellationToken cancellation)
-    {
-        if (by.MayReadRegistrations())
-        {
-            return _ => true;
-        }
-
-        var entered = await registrants.EnteredBy(by, Journal.Stream, cancellation);
-        return id => Journal.Durable.State.Seats.Find(id) is { } found && entered.Includes(found);
-    }
+    /// <summary>Those of the registrations that the scopes of the caller's key let it know of: all, or without the permission to read those it made.</summary>
+    private async Task<ImmutableArray<RegistrationId>> WithinScopes(Caller by, IEnumerable<RegistrationId> ids, CancellationToken cancellation) =>
+        by.MayReadRegistrations() ? [.. ids]
+            : await registrants.EnteredBy(by, Journal.Stream, [.. ids.Select(Journal.Durable.State.Seats.Find).OfType<Registration>()], cancellation);
 
     /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
     private static RegistrationView ForSender(Caller by, RegistrationView view, RegistrantDetails? sent) =>

@@ -198,13 +198,13 @@ internal sealed partial class ActivityGrain
             Links = registrants.Links.First(id),
         };
         var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
-        var isWithinScopes = await WithinScopes(command.By, cancellation);
         for (var attempts = 5; ; attempts--)
         {
             var all = (await registrants.Of(Id, person, cancellation)).Remove(id);
 
             // A credential that somebody else made for the person must not tell that they are registered, so only its own registrations count.
-            var earlier = isForOther ? [.. all.Where(isWithinScopes)] : (await registrants.MadeBy(Id, command.By, cancellation)).Remove(id);
+            var earlier = isForOther ? await WithinScopes(command.By, all, cancellation)
+                : (await registrants.MadeBy(Id, command.By, cancellation)).Remove(id);
             var remember = Registrants.Remember(Id, who, all.Length, isConcealed: repeats is { IsKnownToCaller: false });
             var outcome = await Record(
                 recorded,
@@ -296,7 +296,7 @@ internal sealed partial class ActivityGrain
         }
 
         var who = await registrants.Of(id, cancellation);
-        var isWithinScopes = (await WithinScopes(by, cancellation))(id);
+        var isWithinScopes = !(await WithinScopes(by, [id], cancellation)).IsEmpty;
         if (isWithinScopes && (IsOrganiser(by) || IsPartnerOf(by, who)))
         {
             return (who, null);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Activities.Access;
+using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
@@ -60,6 +61,10 @@ internal sealed record LeftParticipant(RegistrationId Registration, string? Name
 /// Links registrations to persons, in a table outside the journal that can be erased. The journal holds only the registration's id, which is derived from a
 /// secret. For what people do with their own registration it records neither the person nor the API key.
 /// </summary>
+/// <remarks>
+/// Queries for one person compare <c>activity || ''</c>, which no index serves. While the table is small, the index of activities looks as good to PostgreSQL
+/// as that of persons, and it would keep a plan that reads all participants for each new one.
+/// </remarks>
 internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) : ISingleton
 {
     /// <summary>The deadline of an activity from which a person was erased. No rule gives this time.</summary>
@@ -113,6 +118,17 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public Task<ImmutableArray<Registrant>> Entered(ActivityId activity, CancellationToken cancellation) => readModel.Query(
         new Statement($"SELECT {Columns} FROM registrant WHERE activity = @p0 AND name IS NOT NULL ORDER BY registration", [activity.Value]), View, cancellation);
 
+    /// <summary>The participants of whom <see cref="IsNamed"/> is true.</summary>
+    public async Task<IEnumerable<Registrant>> Named(ActivityId activity, string name, CancellationToken cancellation) => (await readModel.Query(
+        new Statement(
+            $"""
+            SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
+            UNION SELECT {Columns} FROM registrant WHERE {SentParticipant.NameIn("sent")} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
+            ORDER BY registration
+            """,
+            [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]),
+        View, cancellation)).Where(it => IsNamed(it, name));
+
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
     public bool IsBy(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == External(by, id);
 
@@ -122,12 +138,13 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// <summary>The registrants of an activity with the same e-mail address, or the same telephone number if no address is given.</summary>
     public async Task<ImmutableArray<Registrant>> ReachedBy(ActivityId activity, RegistrantDetails details, CancellationToken cancellation)
     {
-        var contact = Contact.Normal(details);
-        var isSame = details.Email is null ? "phone IS NOT NULL AND REPLACE(REPLACE(REPLACE(phone, ' ', ''), '-', ''), '.', '') LIKE '%' || @p1"
-            : "LOWER(email) = @p1";
-        return [.. (await readModel.Query(
-            new Statement($"SELECT {Columns} FROM registrant WHERE activity = @p0 AND {isSame} ORDER BY registration", [activity.Value, contact]),
-            View, cancellation)).Where(it => details.Email is not null || Contact.Digits(it.Details!.Phone!) == contact)];
+        var (column, digest) = details.Email is null ? ("phone_digest", RegistrantDigests.OfPhone(details.Phone))
+            : ("email_digest", RegistrantDigests.OfEmail(details.Email));
+        var found = await readModel.Query(
+            new Statement($"SELECT {Columns} FROM registrant WHERE {column} IN (@p0, @p1) AND activity || '' = @p0", [activity.Value, digest]),
+            View, cancellation);
+        bool IsSame(RegistrantDetails it) => Contact.Normal(details.Email is null ? it with { Email = null } : it) == Contact.Normal(details);
+        return [.. found.Where(it => it.Details is { } there && IsSame(there)).OrderBy(it => it.Registration.Value, StringComparer.Ordinal)];
     }
 
     /// <summary>The caller's own registrations for an activity: those made with the same credential, or the one of a private link.</summary>
@@ -135,9 +152,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         by.Person is not { } person ? []
             : [.. (await MadeWith(readModel, by, person, cancellation)).Where(it => it.Activity == activity).Select(it => it.Registration)];
 
-    /// <summary>The people whom the caller's key registered.</summary>
-    public Task<EnteredByKey> EnteredBy(Caller by, string activityStream, CancellationToken cancellation) =>
-        EnteredByKey.Of(readModel, by, activityStream, cancellation);
+    /// <summary>Those of the registrations that the caller's key made.</summary>
+    public Task<ImmutableArray<RegistrationId>> EnteredBy(Caller by, string activityStream, Registration[] among, CancellationToken cancellation) =>
+        EnteredByKey.Among(among, readModel, by, activityStream, cancellation);
 
     /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
     public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation) => (await readModel.Query(
@@ -146,7 +163,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
     public Task<ImmutableArray<RegistrationId>> Of(ActivityId activity, PersonId person, CancellationToken cancellation) => readModel.Query(
-        $"SELECT registration FROM registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
+        $"SELECT registration FROM registrant WHERE person = {person.Value} AND activity || '' = {activity.Value} ORDER BY activity, registration",
         row => new RegistrationId(row.Text("registration")), cancellation);
 
     /// <summary>The registrant; null if unknown or erased.</summary>
@@ -259,11 +276,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public static Statement Remember(ActivityId activity, Registrant who, int times, bool isConcealed = false) => Statement.Of(
         $"""
         INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
-          link, seat_link, concealed)
+          link, seat_link, concealed, name_digest, email_digest, phone_digest)
         SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
           {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
-          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value}, {isConcealed}
-        WHERE (SELECT COUNT(*) FROM registrant WHERE activity = {activity.Value} AND person = {who.Person.Value}) = {times}
+          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value}, {isConcealed},
+          {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)}, {RegistrantDigests.OfPhone(who.Details?.Phone)}
+        WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
         """,
         ActivityRefusals.ComingMeanwhile.Code);
 
@@ -274,7 +292,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public static Statement Correct(Registrant who, RegistrantDetails to) => Statement.Of(
         $"""
         UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
-          food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport}
+          food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
+          name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
+          phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
         WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt}
         """,
         ActivityRefusals.ComingMeanwhile.Code) with { Erases = true };

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
@@ -6,12 +7,17 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities.Access;
 
 /// <summary>The people whom one key registered for an activity. A key that may not read registrations knows of no others.</summary>
-/// <param name="Keys">The key, and those that it replaced by rotation.</param>
-/// <param name="Earlier">Its registrations of releases before 0.5.0, which recorded no key.</param>
-internal sealed record EnteredByKey(IReadOnlySet<KeyId> Keys, IReadOnlySet<RegistrationId> Earlier)
+internal static class EnteredByKey
 {
-    public static async Task<EnteredByKey> Of(IReadModel readModel, Caller by, string activityStream, CancellationToken cancellation)
+    /// <summary>Those of the registrations that the caller's key made, or one that it replaced by rotation.</summary>
+    public static async Task<ImmutableArray<RegistrationId>> Among(
+        Registration[] registrations, IReadModel readModel, Caller by, string activityStream, CancellationToken cancellation)
     {
+        if (registrations.Length == 0)
+        {
+            return [];
+        }
+
         var rotated = await readModel.Query(
             $"""
             WITH RECURSIVE rotated (id, issued) AS (
@@ -21,19 +27,18 @@ internal sealed record EnteredByKey(IReadOnlySet<KeyId> Keys, IReadOnlySet<Regis
             """,
             row => (Id: new KeyId(row.Text("id")), Issued: row.Time("issued")), cancellation);
 
+        // Releases before 0.5.0 recorded no key. This reads the whole activity, so only if it matters.
         // The nearest that the event log knows: the same organisation and person, since the key exists. A token has no row, and no beginning.
         var since = rotated.IsEmpty ? DateTimeOffset.UnixEpoch : rotated.Min(it => it.Issued);
-        var earlier = await readModel.Query(
+        var earlier = registrations.All(it => it.EnteredWith is not null) ? [] : await readModel.Query(
             $"""
             SELECT type, payload FROM journal
             WHERE stream = {activityStream} AND type = 'activity.registered' AND role <> 'none' AND at >= {since} AND payload NOT LIKE '%"enteredWith"%'
               AND COALESCE(organisation, '') = {by.Organisation?.Value ?? ""} AND COALESCE(person, '') = {by.Person?.Value ?? ""}
             """,
             row => EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload")), cancellation);
-        return new(
-            rotated.Select(it => (KeyId?)it.Id).Append(by.Key).OfType<KeyId>().ToHashSet(),
-            earlier.OfType<Registered>().Select(it => it.Registration).ToHashSet());
+        var keys = rotated.Select(it => (KeyId?)it.Id).Append(by.Key).ToHashSet();
+        var withoutKey = earlier.OfType<Registered>().Select(it => it.Registration).ToHashSet();
+        return [.. registrations.Where(it => it.EnteredWith is { } key ? keys.Contains(key) : withoutKey.Contains(it.Id)).Select(it => it.Id)];
     }
-
-    public bool Includes(Registration registration) => registration.EnteredWith is { } key ? Keys.Contains(key) : Earlier.Contains(registration.Id);
 }

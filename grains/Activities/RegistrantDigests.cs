@@ -1,0 +1,22 @@
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources.Recognising;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>
+/// The values by which an index finds a registrant, however the name, address or number was typed. They are digests of what the same row has in plain text, so
+/// they need no secret, and are erased with it. Rows of releases before 0.5.0 have their activity's id instead: they are candidates for every search in it.
+/// </summary>
+internal static class RegistrantDigests
+{
+    /// <summary>Callers compare what they find, so a collision only costs a row.</summary>
+    private const int Digits = 16;
+
+    public static string? OfName(string? name) => Of(name, Fingerprint.Normal);
+
+    public static string? OfEmail(string? email) => Of(email, Contact.Address);
+
+    public static string? OfPhone(string? phone) => Of(phone, Contact.Digits);
+
+    private static string? Of(string? text, Func<string, string> normal) => text is null ? null : Digest.Of(normal(text), Digits);
+}
