@@ -17,6 +17,7 @@ internal static partial class GrainServices
         services.TryAddSingleton(new OutboundOptions());
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
+        services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
         AddSingletons(services);
         AddScoped(services);
         AddErasable(services);

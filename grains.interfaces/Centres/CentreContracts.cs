@@ -118,6 +118,9 @@ public interface ICentreGrain : ITells
     /// <summary>Returns the centre, or <c>centre.not_found</c>.</summary>
     [Alias("get")] Task<Outcome<CentreView>> Get(CancellationToken cancellation);
 
+    /// <summary>True if the centre is closed; false if it does not exist. Most commands ask this first, so it does not queue behind other calls.</summary>
+    [Alias("is-closed"), AlwaysInterleave] Task<bool> IsClosed(CancellationToken cancellation);
+
     /// <summary>
     /// Erases the texts of all earlier profiles, with a reason for the audit log. The current profile stays, so correct it first. For the centre's editors.
     /// Idempotent.

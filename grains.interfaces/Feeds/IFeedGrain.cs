@@ -25,7 +25,9 @@ public interface IFeedGrain : IActsWhenDue
     /// Applies a change of an update that is already recorded in the database, and waits until no gateway can serve the older state. Returns a version of the
     /// feed that includes the change, or 0 if no gateway caches the feed.
     /// </summary>
-    [Alias("hear")] Task<long> Hear(CancellationToken cancellation);
+    /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    [Alias("hear")] Task<long> Hear(long position, CancellationToken cancellation);
 
     /// <summary>
     /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin ends automatically at that time, or when

@@ -59,6 +59,8 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } it ? View(it) : CentreRefusals.NotFound;
 
+    public async Task<bool> IsClosed(CancellationToken cancellation) => await Current(cancellation) is { State.Closing: not null };
+
     public async Task<Outcome<CentreView>> Close(Command command, OrganisationId? successor, CancellationToken cancellation)
     {
         var sources = await GrainFactory.SourceQueries.List(command.By, Id, null, MostSources, cancellation);

@@ -9,8 +9,8 @@ namespace NetworkBackend.Centres;
 internal static class ClosedCentres
 {
     /// <summary>True if the centre is closed; false for one that does not exist.</summary>
-    public static async Task<bool> IsClosed(this IGrainFactory grains, OrganisationId centre, CancellationToken cancellation) =>
-        (await grains.Centre(centre).Get(cancellation)).Value?.Closing is not null;
+    public static Task<bool> IsClosed(this IGrainFactory grains, OrganisationId centre, CancellationToken cancellation) =>
+        grains.Centre(centre).IsClosed(cancellation);
 
     /// <summary>
     /// The closed ones among the organisations that a command names. None for the installation itself, which only follows up what was allowed when it happened.
@@ -19,7 +19,15 @@ internal static class ClosedCentres
         this IGrainFactory grains, IEnumerable<OrganisationId> organisations, Caller by, CancellationToken cancellation)
     {
         ImmutableArray<OrganisationId> named = [.. organisations.Where(it => !string.IsNullOrEmpty(it.Value)).Distinct()];
-        return named.IsEmpty || by is { IsOperator: true, Key: null, Person: null } ? [] : await grains.CentreQueries.Closed(named, cancellation);
+        return named switch
+        {
+            _ when by is { IsOperator: true, Key: null, Person: null } => [],
+            [] => [],
+
+            // The usual case needs no round trip to the database. For several, one query is cheaper than activating them all.
+            [var only] => await grains.IsClosed(only, cancellation) ? named : [],
+            _ => await grains.CentreQueries.Closed(named, cancellation),
+        };
     }
 
     /// <summary>Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so already, come first.</summary>

@@ -108,20 +108,20 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return [.. changed.OrderBy(it => it.Entry.Seq)];
     }
 
-    /// <summary>The same with the number of entries in the feed, from one query; 0 if nothing changed.</summary>
-    public async Task<(ImmutableArray<(FeedEntry Entry, bool IsAway)> Changed, long Count)> News(
+    /// <summary>The same with the number of entries in the feed and the end of the event log, from one query; both 0 if nothing changed.</summary>
+    public async Task<(ImmutableArray<(FeedEntry Entry, bool IsAway)> Changed, long Count, long Position)> News(
         FeedId feed, long version, int limit, CancellationToken cancellation)
     {
-        var count = 0L;
+        var (count, position) = (0L, 0L);
         var changed = await Read(
             new(
                 $"""
-                {Columns}, (SELECT r.count FROM feed_row r WHERE r.id = @p0) AS entries
+                {Columns}, (SELECT r.count FROM feed_row r WHERE r.id = @p0) AS entries, (SELECT h.position FROM journal_head h WHERE h.one = 1) AS position
                 FROM ({Entries} WHERE e.feed = @p0 AND e.seq > @p1 ORDER BY e.seq LIMIT @p2) e {Texts}
                 """,
                 [feed.Value, version, (long)limit]),
-            cancellation, row => count = row.Long("entries"));
-        return ([.. changed.OrderBy(it => it.Entry.Seq)], count);
+            cancellation, row => (count, position) = (row.Long("entries"), row.Long("position")));
+        return ([.. changed.OrderBy(it => it.Entry.Seq)], count, position);
     }
 
     /// <summary>Every centre by id, with the newest entry of its feed if there is one.</summary>

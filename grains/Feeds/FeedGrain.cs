@@ -24,7 +24,7 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
 /// Returns the entries of a feed and notifies gateways of changes, which are recorded together with the updates. Reentrant, so that long polls do not block
 /// other calls.
 /// </summary>
-[GrainType("feed"), Reentrant]
+[GrainType("feed"), Reentrant, OnOldestSilo]
 internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNewest newest, FeedServices around) : Grain, IFeedGrain
 {
     private static readonly TimeSpan WatchFor = TimeSpan.FromSeconds(20);
@@ -40,7 +40,7 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
 
     private FeedId Id => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
-    public Task<long> Hear(CancellationToken cancellation) => SayThatItChanged(cancellation);
+    public Task<long> Hear(long position, CancellationToken cancellation) => SayThatItChanged(position, cancellation);
 
     public async Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation) =>
         await Changed(await pinning.Pin(await Look(command.By, cancellation), command, update, until, cancellation), cancellation);
@@ -50,12 +50,12 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
 
     public Task<FeedWindow> Window(CancellationToken cancellation) => newest.Get(Id, cancellation);
 
-    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, cancellation);
+    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, needsAnnouncedOnly: false, cancellation);
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
         _followers.Came(gateway, known);
-        return Next(known, FollowFor, cancellation);
+        return Next(known, FollowFor, needsAnnouncedOnly: known >= 0 && known <= newest.Version, cancellation);
     }
 
     public Task Leave(string gateway, CancellationToken cancellation)
@@ -70,19 +70,19 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
         if (end <= around.Clock.GetUtcNow())
         {
             await pinning.End(Id, cancellation);
-            await SayThatItChanged(cancellation);
+            await SayThatItChanged(null, cancellation);
             end = (await entries.State(Id, cancellation)).NextEnd;
         }
 
         SetTimer(end);
     }
 
-    private async Task<long> SayThatItChanged(CancellationToken cancellation)
+    private async Task<long> SayThatItChanged(long? position, CancellationToken cancellation)
     {
-        newest.Changed();
+        newest.Changed(position);
 
         // Without gateways that cache the feed, there is nothing to wait for. They share this read: another one would start only after it.
-        var reading = _followers.IsEmpty ? null : newest.Get(Id, CancellationToken.None);
+        var reading = _followers.IsEmpty ? null : newest.Announced(Id, CancellationToken.None);
         var changed = _changed;
         _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
         changed.SetResult(reading);
@@ -98,12 +98,16 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
     }
 
     /// <summary>Waits for another version than the known one and returns the newest entries; null after the time-out.</summary>
-    private async Task<FeedWindow?> Next(long known, TimeSpan patience, CancellationToken cancellation)
+    /// <param name="known">The caller's version.</param>
+    /// <param name="patience">The time-out.</param>
+    /// <param name="needsAnnouncedOnly">True for a gateway that follows already. Writers wait for it, so it shares the read that runs.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    private async Task<FeedWindow?> Next(long known, TimeSpan patience, bool needsAnnouncedOnly, CancellationToken cancellation)
     {
         var changed = _changed.Task;
         if (!newest.IsAt(known))
         {
-            var now = await newest.Get(Id, cancellation);
+            var now = await (needsAnnouncedOnly ? newest.Announced(Id, cancellation) : newest.Get(Id, cancellation));
             around.Signals.ReportFeedVersion(Id.Value, now.Version);
             if (now.Version != known)
             {
@@ -147,7 +151,7 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
     {
         if (outcome.Succeeded)
         {
-            await SayThatItChanged(cancellation);
+            await SayThatItChanged(null, cancellation);
             SetTimer((await entries.State(Id, cancellation)).NextEnd);
         }
 

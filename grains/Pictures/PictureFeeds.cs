@@ -26,7 +26,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             var outcome = await journal.Record(command, it => With(decide(it), shown), extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.HaveShown(it.Feed, it.Update)));
+                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.HaveShown(it.Feed, it.Update, outcome.Position)));
             }
 
             if (outcome.Refusal?.Code != FeedDefinition.NoSuchEntry || attempts == 1)

@@ -26,7 +26,7 @@ internal sealed partial class UpdateFeeds(FeedEntries entries, IGrainFactory gra
             var outcome = await journal.Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(changed.Select(feed => HaveShown(feed, id)));
+                await Task.WhenAll(changed.Select(feed => HaveShown(feed, id, outcome.Position)));
             }
 
             if (outcome.Succeeded || unknown.IsEmpty)
@@ -70,18 +70,21 @@ internal sealed partial class UpdateFeeds(FeedEntries entries, IGrainFactory gra
     }
 
     /// <summary>Waits until every gateway has the new version. If the feed's grain is unreachable, waits until all leases from before have expired.</summary>
-    public async Task HaveShown(FeedId feed, UpdateId update)
+    /// <param name="feed">The feed.</param>
+    /// <param name="update">The update whose entry has changed.</param>
+    /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
+    public async Task HaveShown(FeedId feed, UpdateId update, long position)
     {
         var recorded = clock.GetTimestamp();
         try
         {
-            await grains.Feed(feed).Hear(CancellationToken.None).WaitAsync(IFeedGrain.Lease, clock);
+            await grains.Feed(feed).Hear(position, CancellationToken.None).WaitAsync(IFeedGrain.Lease, clock);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             NotHeard(e, feed, update);
-            var left = IFeedGrain.Lease - clock.GetElapsedTime(recorded);
-            await Task.Delay(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock); // until the last lease has expired, 5 seconds after the commit at most
+            var left = IFeedGrain.Lease + FeedNewest.Grace - clock.GetElapsedTime(recorded);
+            await Task.Delay(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock); // until the last lease on a read from before the commit has expired
         }
     }
 

@@ -16,7 +16,7 @@ namespace NetworkBackend.Updates;
 
 /// <summary>Reentrant, so that commands that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</summary>
 /// <remarks>There are far more updates than other grains, and most are used once, so they leave the memory early.</remarks>
-[GrainType("update"), Reentrant, CollectionAgeLimit(Minutes = 1.1)]
+[GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
     IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, TimeProvider clock)
     : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain

@@ -31,6 +31,9 @@ internal sealed partial class DatabaseClaim(
     /// <summary>Why the database was lost, as a sentence; null while it is not.</summary>
     public string? WhyLost => whyLost;
 
+    /// <summary>The owner in <c>journal_head</c> for as long as this process may write.</summary>
+    public string Name => name;
+
     /// <summary>What this process knows about the event log.</summary>
     public KnownJournal Known => known;
 

@@ -30,7 +30,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     /// <summary>Returns null if the rebuild was no longer due when this process got the lock of the event log.</summary>
     private Task<long?> Run(bool onlyIfDue, Action<long, long>? progress, CancellationToken cancellation) => database.Write<long?>(async session =>
     {
-        var head = (await session.Query([JournalSql.TakePositions(0, KnownEvent.None)], row => row.Long("position")))[0];
+        var head = (await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")))[0];
         if (onlyIfDue && !await IsDue(session))
         {
             return null;

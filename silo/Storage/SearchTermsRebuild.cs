@@ -31,7 +31,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
 
     private static async ValueTask<int> Run(ISession session, CancellationToken cancellation)
     {
-        await session.Query([JournalSql.TakePositions(0, KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
+        await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
         if (!await IsDue(session))
         {
             return 0;

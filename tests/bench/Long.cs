@@ -50,7 +50,7 @@ internal static class Long
                 Say($"{feed}: {length} events read without a snapshot in {watch.Elapsed.TotalMilliseconds:0} ms");
                 for (var i = 0; i < BeforeSnapshots; i++)
                 {
-                    await silo.Grains.Feed(feed).Hear(none);
+                    await silo.Grains.Feed(feed).Hear(0, none);
                 }
             }
         }
@@ -154,7 +154,7 @@ internal static class Long
 
     private static async Task Use(IGrainFactory grains, FeedId feed, long length)
     {
-        await Time("append", feed, () => grains.Feed(feed).Hear(none));
+        await Time("append", feed, () => grains.Feed(feed).Hear(0, none));
         await Time("page one", feed, () => grains.Feed(feed).Window(none));
         await Time("middle", feed, () => grains.FeedQueries.Page(feed, length / 2, Page + 1, none));
         await Time("last", feed, () => grains.FeedQueries.Page(feed, Page + 1, Page + 1, none));

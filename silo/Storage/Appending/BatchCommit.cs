@@ -4,21 +4,18 @@ using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Storage.Appending;
 
-/// <summary>Writes items in one transaction: all of them, or none if one fails.</summary>
-internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, StreamHeads heads, byte[] key, IInserts inserts, DatabaseClaim claim)
+/// <summary>Writes items in one transaction, and in one round trip: all of them, or none if one fails.</summary>
+internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IInserts inserts)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];
-    private readonly Dictionary<(string Stream, long Version), StreamHead> known = [];
-    private readonly Dictionary<string, StreamHead> tails = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.Heads.ToDictionary(it => (it.Stream, it.Version));
+    private readonly Dictionary<string, StreamHead> tails = basis.Tails.ToDictionary(it => it.Stream, StringComparer.Ordinal);
     private readonly HashSet<(string Stream, long Version)> written = [];
     private readonly WriteBatch batch = new();
 
+    public BatchBasis Basis => basis;
+
     private IEnumerable<AppendRequest> Requests => items.OfType<AppendItem>().Select(item => item.Request);
-
-    /// <summary>How many events it appends.</summary>
-    private long Count { get; } = items.OfType<AppendItem>().Sum(item => (long)item.Request.Events.Length + item.Request.Shared.Length);
-
-    private IEnumerable<AppendRequest> WithEvents => Requests.Where(request => !request.Events.IsEmpty);
 
     /// <summary>The result of each item, or the one that failed.</summary>
     internal sealed record Outcome(IReadOnlyList<AppendResult> Results, FailedItem? Failed);
@@ -29,49 +26,48 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, StreamHeads he
     /// <param name="Error">Its error.</param>
     internal sealed record FailedItem(int? Item, AppendResult? Result, Exception? Error)
     {
-        /// <summary>True if its command was recorded before. Its result is that of the first time, see <see cref="First"/>.</summary>
-        public bool IsRepeated { get; init; }
+        /// <summary>True if its command may have been recorded before. <see cref="FirstOrStale"/> has its result.</summary>
+        public bool MayBeRepeated { get; init; }
+
+        /// <summary>True if no item is the reason: the assumed basis may be outdated, and has to be read.</summary>
+        public bool IsOvertaken { get; init; }
+
+        public static FailedItem Overtaken { get; } = new(null, null, null) { IsOvertaken = true };
     }
 
     public async ValueTask<Outcome> Run(ISession session)
     {
-        await FindHeads(session);
-        var position = await TakePositions(session);
-        await FindTails(session, isLocked: Count > 0);
+        var position = basis.End ?? 0;
         for (var i = 0; i < items.Count; i++)
         {
             if (items[i] is AppendItem { Request: var request } && !IsCurrent(request))
             {
-                return new([], new(i, await Find(session, request) is { } first ? new AppendResult.Repeated(first) : new AppendResult.Stale(), null));
+                return new([], basis.Check is null ? new(i, null, null) { MayBeRepeated = true } : FailedItem.Overtaken);
             }
 
             position = Add(i, position);
         }
 
-        if (await Execute(session) is { } failed)
-        {
-            return new([], failed);
-        }
-
-        var isRecorded = Requests.Any(request => !request.IsWithoutEvents);
-        FailurePoint.Reach("in-transaction", isRecorded);
-        FailurePoint.Reach("before-commit", isRecorded);
-        await session.Commit();
-        FailurePoint.Reach("after-commit", isRecorded);
-        return new(results, null);
+        List<BatchStatement> steps =
+        [
+            .. basis.Check is { } check ? [new(null, Expectation.AssumedBasis, check)] : Array.Empty<BatchStatement>(),
+            .. position > basis.End ? [new(null, Expectation.Nothing, JournalSql.EndAt(position))] : Array.Empty<BatchStatement>(),
+            .. batch.Steps(inserts),
+        ];
+        return await Commit(session, steps) is { } failed ? new([], failed) : new(results, null);
     }
 
     /// <summary>Forgets the cached heads of the streams, because they may be the reason for the failure.</summary>
-    public void Forget()
+    public void Forget(StreamHeads heads)
     {
-        foreach (var stream in WithEvents.Select(request => request.Stream).Concat(tails.Keys))
+        foreach (var stream in Requests.Select(request => request.Stream).Concat(tails.Keys))
         {
             heads.Forget(stream);
         }
     }
 
     /// <summary>Caches the new heads of the streams and of the event log; call it only after the commit.</summary>
-    public void Remember()
+    public void Remember(StreamHeads heads, KnownJournal journal)
     {
         foreach (var last in tails.Values)
         {
@@ -80,88 +76,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, StreamHeads he
 
         if (batch.Events is [.., var newest])
         {
-            claim.Known.Remember(new(newest.Position, newest.Hash));
-        }
-    }
-
-    /// <summary>Finds the event that each first event follows: cached, earlier in the batch, or in the database.</summary>
-    private async ValueTask FindHeads(ISession session)
-    {
-        var missing = new List<Statement>();
-        var ends = new HashSet<(string, long)>();
-        foreach (var request in WithEvents)
-        {
-            var head = (request.Stream, request.Expected);
-            if (request.Expected > 0 && !ends.Contains(head) && !known.ContainsKey(head))
-            {
-                if (heads.Find(request.Stream, request.Expected) is { } remembered)
-                {
-                    known[head] = remembered;
-                }
-                else
-                {
-                    missing.Add(JournalSql.Head(request.Stream, request.Expected));
-                }
-            }
-
-            ends.Add((request.Stream, request.Expected + request.Events.Length));
-        }
-
-        foreach (var head in await session.Query(missing, JournalSql.ToHead))
-        {
-            known[(head.Stream, head.Version)] = head;
-        }
-    }
-
-    /// <summary>Reserves positions; returns the last one in use.</summary>
-    private async ValueTask<long> TakePositions(ISession session)
-    {
-        if (Count == 0)
-        {
-            return 0;
-        }
-
-        var newest = claim.Known.Newest;
-        var end = (await session.Query([JournalSql.TakePositions(Count, newest)], row => JournalSql.ToEnd(row, Count, newest)))[0];
-        claim.Demand(end);
-        if (end.Position != newest.Position)
-        {
-            heads.Doubt(end.Position);
-        }
-
-        return end.Position;
-    }
-
-    /// <summary>
-    /// Finds the last events of streams that get shared events, or a command without events. With the lock on <c>journal_head</c> no other process can
-    /// append before the commit, so that cached events are valid if none has appended since.
-    /// </summary>
-    private async ValueTask FindTails(ISession session, bool isLocked)
-    {
-        var streams = Requests.Where(request => request.Events.IsEmpty).Select(request => request.Stream).Concat(
-            Requests.SelectMany(request => request.Shared).Select(it => it.Stream));
-        List<Statement> missing = [];
-        foreach (var stream in streams.Distinct())
-        {
-            if (isLocked && heads.Last(stream) is { } last)
-            {
-                Found(last);
-            }
-            else
-            {
-                missing.Add(JournalSql.Tail(stream));
-            }
-        }
-
-        foreach (var last in await session.Query(missing, JournalSql.ToHead))
-        {
-            Found(last);
-        }
-
-        void Found(StreamHead last)
-        {
-            tails[last.Stream] = last;
-            known.TryAdd((last.Stream, last.Version), last);
+            journal.Remember(new(newest.Position, newest.Hash));
         }
     }
 
@@ -254,50 +169,44 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, StreamHeads he
         tails[it.Stream] = known[(it.Stream, it.Version)] = new(it.Stream, it.Version, position, hash, new(it.Command ?? string.Empty, it.At));
     }
 
-    private async ValueTask<FailedItem?> Execute(ISession session)
+    private async ValueTask<FailedItem?> Commit(ISession session, List<BatchStatement> steps)
     {
-        var steps = batch.Steps(inserts);
+        var isRecorded = batch.Events.Count > 0;
+        FailurePoint.Reach("in-transaction", isRecorded);
         try
         {
-            return Unmet(steps, await session.Execute([.. steps.Select(step => step.Statement)]));
+            if (await session.CommitIfExpected(steps, () => FailurePoint.Reach("before-commit", isRecorded)) is { } unmet)
+            {
+                return Unmet(steps[unmet]);
+            }
         }
         catch (StatementFailedException error)
         {
-            // The rows of an event or command that is there already cannot be written again either. Then that is the reason.
             var failed = steps[error.Index];
-            return Unmet(steps, error.Affected) ?? (error.IsConstraint && failed.Statement.Rule is { } rule
+            return error.IsConstraint && failed.Statement.Rule is { } rule
                 ? new(failed.Item, new AppendResult.Broken(rule), null)
-                : new(failed.Item, null, error.InnerException));
-        }
-    }
-
-    /// <summary>The item of the first statement that affected too few rows; null if there is none.</summary>
-    private static FailedItem? Unmet(List<BatchStatement> steps, IReadOnlyList<int> affected)
-    {
-        for (var i = 0; i < affected.Count; i++)
-        {
-            if (affected[i] < steps[i].Rows && steps[i].Expectation != Expectation.Nothing)
-            {
-                return steps[i] switch
-                {
-                    { Item: null } => new(null, null, null),
-                    { Item: var item, Expectation: Expectation.NewCommand } => new(item, null, null) { IsRepeated = true },
-                    { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
-                    { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
-                };
-            }
+                : new(failed.Item, null, error.InnerException);
         }
 
+        FailurePoint.Reach("after-commit", isRecorded);
         return null;
     }
 
-    /// <summary>
-    /// The result of the first time that an item's command was carried out. In a transaction of its own, because the batch's may have failed.
-    /// </summary>
-    public async ValueTask<AppendResult> First(ISession session, int item) =>
-        new AppendResult.Repeated((await Find(session, ((AppendItem)items[item]).Request))!);
+    /// <summary>What it means that a statement affected too few rows.</summary>
+    private static FailedItem Unmet(BatchStatement step) => step switch
+    {
+        { Expectation: Expectation.AssumedBasis } => FailedItem.Overtaken,
+        { Item: null } => new(null, null, null),
+        { Item: var item, Expectation: Expectation.NewCommand } => new(item, null, null) { MayBeRepeated = true },
+        { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
+        { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
+    };
 
-    private static async ValueTask<RecordedCommand?> Find(ISession session, AppendRequest request) => request.Command is { } command
-        ? (await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand)).FirstOrDefault()
-        : null;
+    /// <summary>
+    /// The result of the first time that an item's command was carried out; stale if this is the first time. In a transaction of its own, without the lock.
+    /// </summary>
+    public async ValueTask<AppendResult> FirstOrStale(ISession session, int item) =>
+        ((AppendItem)items[item]).Request.Command is { } command
+            && await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand) is [var first]
+            ? new AppendResult.Repeated(first) : new AppendResult.Stale();
 }

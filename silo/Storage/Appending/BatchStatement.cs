@@ -6,6 +6,7 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal enum Expectation
 {
     Nothing,
+    AssumedBasis,
     NewCommand,
     CurrentVersion,
     Rule,

@@ -31,6 +31,15 @@ internal sealed class CommitQueue : IAsyncDisposable
     private readonly Diagnostics diagnostics;
     private readonly Task loop;
 
+    /// <summary>False if the last append of this process found that another one had appended before it.</summary>
+    private bool isOnlyWriter;
+
+    /// <summary>
+    /// True if the next batch may be sent without reading its basis. Only right after a commit: an idle connection may be broken, and after a batch that
+    /// was sent with its commit nobody knows whether it can be repeated.
+    /// </summary>
+    private bool mayAssume;
+
     public CommitQueue(IDatabase database, JournalKey key, DatabaseClaim claim, Diagnostics diagnostics)
     {
         this.database = database;
@@ -65,16 +74,21 @@ internal sealed class CommitQueue : IAsyncDisposable
             await LetCallersReturn(batch.Count, took);
             var began = Stopwatch.GetTimestamp();
             batch.Clear();
-            while (batch.Count < LargestBatch && waiting.Reader.TryRead(out var item))
-            {
-                if (item.TryTake())
-                {
-                    batch.Add(item);
-                }
-            }
-
+            TakeWaiting(batch, _ => true);
             await WriteAll(batch);
             took = Stopwatch.GetElapsedTime(began);
+        }
+    }
+
+    /// <summary>Moves waiting items to a batch, in their order, until one does not fit.</summary>
+    private void TakeWaiting(List<WriteItem> batch, Func<WriteItem, bool> fits)
+    {
+        while (batch.Count < LargestBatch && waiting.Reader.TryPeek(out var item) && fits(item) && waiting.Reader.TryRead(out _))
+        {
+            if (item.TryTake())
+            {
+                batch.Add(item);
+            }
         }
     }
 
@@ -99,7 +113,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     {
         try
         {
-            await WriteTogether(items);
+            await WriteTogether(items, mayGrow: true);
         }
         catch (Exception error)
         {
@@ -111,11 +125,13 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// Writes items together. If one of them fails, writes those before it, it alone, and those after it. If the failing one is unknown, writes each half
     /// on its own.
     /// </summary>
-    private async Task WriteTogether(List<WriteItem> items)
+    /// <param name="items">The items.</param>
+    /// <param name="mayGrow">True if items that arrive while it waits for the lock are added. False for a part of a batch, whose rest comes first.</param>
+    private async Task WriteTogether(List<WriteItem> items, bool mayGrow = false)
     {
-        while (items.Count > 0)
+        for (; items.Count > 0; mayGrow = false)
         {
-            var failed = await Try(items);
+            var failed = await Try(items, mayGrow);
             if (failed is null)
             {
                 return;
@@ -138,21 +154,34 @@ internal sealed class CommitQueue : IAsyncDisposable
         }
     }
 
-    private async Task<BatchCommit.FailedItem?> Try(List<WriteItem> items)
+    private async Task<BatchCommit.FailedItem?> Try(List<WriteItem> items, bool mayGrow)
     {
-        using var span = diagnostics.BeginCommit(items.OfType<AppendItem>().Select(it => it.Span).OfType<ActivityContext>());
+        using var span = diagnostics.BeginCommit(Spans(items));
         try
         {
             FailurePoint.Reach("before-transaction", items.Any(it => it is AppendItem { Request.IsWithoutEvents: false }));
-            var (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, session));
-            if (outcome.Failed is { } failed)
+            var taken = items.Count;
+            var (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, mayGrow, session));
+            if (outcome.Failed is { IsOvertaken: true })
             {
-                commit.Forget();
-                return failed is { IsRepeated: true, Item: { } repeated }
-                    ? failed with { Result = await database.WriteWithRetry(session => commit.First(session, repeated)) } : failed;
+                (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, mayGrow, session));
             }
 
-            commit.Remember();
+            foreach (var late in Spans(items.Skip(taken)))
+            {
+                span?.AddLink(new(late));
+            }
+
+            if (outcome.Failed is { } failed)
+            {
+                commit.Forget(heads);
+                return failed is { MayBeRepeated: true, Item: { } repeated }
+                    ? failed with { Result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated)) } : failed;
+            }
+
+            commit.Remember(heads, claim.Known);
+            isOnlyWriter = commit.Basis.End is null ? isOnlyWriter : !commit.Basis.FoundOthers;
+            mayAssume = isOnlyWriter && waiting.Reader.Count > 0;
             for (var i = 0; i < items.Count; i++)
             {
                 items[i].Finish(outcome.Results[i]);
@@ -176,12 +205,26 @@ internal sealed class CommitQueue : IAsyncDisposable
         }
     }
 
-    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Attempt(List<WriteItem> items, ISession session)
+    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt. Only the first one may assume.</summary>
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Attempt(List<WriteItem> items, bool mayGrow, ISession session)
     {
-        BatchCommit commit = new(items, heads, key.Bytes, database.Inserts, claim);
+        var basis = mayAssume ? BatchBasis.Assume(items, heads, claim) : null;
+        mayAssume = false;
+        if (basis is null)
+        {
+            basis = await BatchBasis.Read(session, items, heads, claim);
+            if (mayGrow && basis.End is not null)
+            {
+                TakeWaiting(items, basis.TryAdd);
+            }
+        }
+
+        BatchCommit commit = new(items, basis, key.Bytes, database.Inserts);
         return (commit, await commit.Run(session));
     }
+
+    private static IEnumerable<ActivityContext> Spans(IEnumerable<WriteItem> items) =>
+        items.OfType<AppendItem>().Select(it => it.Span).OfType<ActivityContext>();
 
     private static void Complete(WriteItem item, BatchCommit.FailedItem failed)
     {

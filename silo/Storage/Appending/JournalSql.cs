@@ -7,11 +7,21 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <summary>Statements for the event log that are the same on both databases.</summary>
 internal static class JournalSql
 {
-    /// <summary>Reserves positions. The row stays locked until the commit, so positions become visible in order.</summary>
-    /// <param name="count">The number of positions.</param>
+    /// <summary>Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become visible in order.</summary>
     /// <param name="known">An event that the log must contain.</param>
-    public static Statement TakePositions(long count, KnownEvent known) => Statement.Of(
-        $"UPDATE journal_head SET position = position + {count} RETURNING position, holder, (SELECT hash FROM journal WHERE position = {known.Position}) AS known");
+    public static Statement Lock(KnownEvent known) => Statement.Of($"""
+        UPDATE journal_head SET holder = holder
+        RETURNING NULL AS stream, position, holder, (SELECT hash FROM journal WHERE position = {known.Position}) AS known
+        """);
+
+    /// <summary>Takes the same lock. Affects no row unless the log ends with this event, and the database still belongs to this holder.</summary>
+    public static Statement LockIfEndsWith(KnownEvent last, string holder) => Statement.Of($"""
+        UPDATE journal_head SET holder = holder
+        WHERE position = {last.Position} AND holder = {holder} AND (SELECT hash FROM journal WHERE position = {last.Position}) = {last.Hash}
+        """);
+
+    /// <summary>Moves the end of the log; needs the lock.</summary>
+    public static Statement EndAt(long position) => Statement.Of($"UPDATE journal_head SET position = {position}");
 
     /// <summary>The last event.</summary>
     public static Statement Newest() =>
@@ -40,9 +50,11 @@ internal static class JournalSql
     /// <summary>Identifies the append that wrote an event. An append without a command can never be a predecessor.</summary>
     private static Predecessor ToPredecessor(IRow row) => new(row.TextOrNull("command") ?? string.Empty, row.Time("at"));
 
-    /// <summary>The end of the log before the positions were reserved.</summary>
-    public static JournalEnd ToEnd(DatabaseRow row, long count, KnownEvent known) =>
-        JournalEnd.Of(row.Long("position") - count, row.Text("holder"), known, row.BytesOrNull("known"));
+    /// <summary>Tells the row of <see cref="Lock"/> from those of events.</summary>
+    public static bool IsEnd(IRow row) => row.TextOrNull("stream") is null;
+
+    public static JournalEnd ToEnd(DatabaseRow row, KnownEvent known) =>
+        JournalEnd.Of(row.Long("position"), row.Text("holder"), known, row.BytesOrNull("known"));
 
     public static RecordedCommand ToCommand(IRow row) =>
         new(row.Text("id"), row.Text("stream"), row.Text("fingerprint"), row.Long("version"), row.Long("position"));

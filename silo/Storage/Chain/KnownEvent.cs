@@ -17,7 +17,7 @@ internal sealed record KnownEvent(long Position, byte[] Hash)
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Position} {Convert.ToHexStringLower(Hash)}");
 }
 
-/// <summary>The end of the event log, as a writer sees it when it reserves positions.</summary>
+/// <summary>The end of the event log, as a writer sees it when it takes the lock.</summary>
 /// <param name="Position">The last position.</param>
 /// <param name="Holder">The name of the process that may write.</param>
 /// <param name="Doubt">How the log differs from what was known, as half a sentence; null if it does not.</param>

@@ -73,7 +73,7 @@ internal sealed partial class KnownJournal(StorageOptions options, IDatabase dat
     /// <summary>Uses a write transaction, because a standby does not accept one.</summary>
     private async Task<string?> Contradiction(string who, KnownEvent known, CancellationToken cancellation)
     {
-        var end = await database.Write(async session => (await session.Query([JournalSql.TakePositions(0, known)], row => JournalSql.ToEnd(row, 0, known)))[0]);
+        var end = await database.Write(async session => (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0]);
         return end.Doubt is { } doubt ? Sentence(who, doubt)
             : await anchors.Doubt(cancellation) is { } anchored ? Sentence($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored)
             : null;

@@ -100,15 +100,21 @@ internal interface ISession
 
     /// <summary>Commits the transaction durably.</summary>
     ValueTask Commit();
+
+    /// <summary>
+    /// Runs statements in order, and commits if each meets its expectation. On PostgreSQL that is one round trip, so no lock is held while a message travels.
+    /// </summary>
+    /// <param name="steps">The statements.</param>
+    /// <param name="beforeCommit">Called at the last moment at which this process can still prevent the commit.</param>
+    /// <returns>The index of the first statement that affected too few rows, which leaves only a rollback; null after the commit.</returns>
+    /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
+    ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit);
 }
 
 /// <summary>A statement violated a constraint or is invalid. Has its index in the list.</summary>
-internal sealed class StatementFailedException(int index, bool constraint, int[] affected, Exception inner) : Exception(inner.Message, inner)
+internal sealed class StatementFailedException(int index, bool constraint, Exception inner) : Exception(inner.Message, inner)
 {
     public int Index => index;
-
-    /// <summary>How many rows each statement before it affected.</summary>
-    public IReadOnlyList<int> Affected => affected;
 
     /// <summary>True for a violated constraint, false for an invalid statement.</summary>
     public bool IsConstraint => constraint;

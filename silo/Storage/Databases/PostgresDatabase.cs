@@ -132,7 +132,7 @@ internal sealed partial class PostgresDatabase : IDatabase
             var (fault, state) = (PostgresDialect.ToFault(error), (error as PostgresException)?.SqlState);
 
             // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
-            var isRolledBack = session is not { HasSentCommit: true } || state == IdleInTransaction;
+            var isRolledBack = session is not { MayHaveCommitted: true } || state == IdleInTransaction;
             var hasFreedLock = state == PostgresErrorCodes.LockNotAvailable && await EndStalledSessions();
 
             // After any other time-out, a second attempt would only keep all waiting writes twice as long.

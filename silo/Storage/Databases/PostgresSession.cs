@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Appending;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Storage.Databases;
@@ -13,12 +14,18 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
     : ISession, IAsyncDisposable
 {
     private const int MostTexts = 5_000;
+
+    /// <summary>The SQLSTATE that the function <c>too_few_rows</c> raises.</summary>
+    private const string TooFewRows = "NB001";
+
     private static readonly ConcurrentDictionary<string, string> byPlace = [];
+    private static readonly Statement commit = new("COMMIT", []);
 
     private Task? committing;
+    private bool hasFailedBeforeCommit;
 
     /// <summary>False as long as PostgreSQL cannot have committed the transaction.</summary>
-    public bool HasSentCommit => committing is not null;
+    public bool MayHaveCommitted => committing is not null && !hasFailedBeforeCommit;
 
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
     public static async Task<PostgresSession> Begin(NpgsqlDataSource writers, bool hasNoTimeLimit, PostgresLock? held)
@@ -49,14 +56,11 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         }
         catch (PostgresException error) when (PostgresDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
         {
-            var failed = error.BatchCommand is NpgsqlBatchCommand command ? batch.BatchCommands.IndexOf(command) : 0;
-            throw new StatementFailedException(failed, PostgresDialect.ToFault(error) == Fault.Constraint, Affected(batch)[..failed], error);
+            throw new StatementFailedException(FailedIn(batch, error) ?? 0, PostgresDialect.ToFault(error) == Fault.Constraint, error);
         }
 
-        return Affected(batch);
+        return [.. batch.BatchCommands.Select<NpgsqlBatchCommand, int>(command => (int)command.Rows)];
     }
-
-    private static int[] Affected(NpgsqlBatch batch) => [.. batch.BatchCommands.Select<NpgsqlBatchCommand, int>(command => (int)command.Rows)];
 
     public ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view) =>
         Query(connection, transaction, queries, view, CancellationToken.None, hasNoTimeLimit);
@@ -89,21 +93,12 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         return running.Length > processes.Length - running.Length ? [.. running.Select(it => it.Place).Order(StringComparer.Ordinal)] : [];
     }
 
-    /// <summary>
-    /// Waits for the commit only as long as for a statement; then the outcome is unknown. The commit continues, and PostgreSQL hides its data until the standby
-    /// has it. A warning means that somebody cancelled the wait for the standby.
-    /// </summary>
-    public async ValueTask Commit()
+    public async ValueTask Commit() => await Commit([]);
+
+    public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
-        string? warning = null;
-        connection.Notice += (_, it) => warning = it.Notice.MessageText;
-        committing = CommitPatiently();
-        await committing.WaitAsync(
-            hasNoTimeLimit || connection.CommandTimeout == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(connection.CommandTimeout));
-        if (warning is not null)
-        {
-            throw new NpgsqlException($"The outcome of the commit is unknown: {warning}");
-        }
+        beforeCommit();
+        return Commit(steps.Select(it => it.Expectation == Expectation.Nothing ? it.Statement : Checked(it)));
     }
 
     public async ValueTask DisposeAsync()
@@ -118,11 +113,55 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         }
     }
 
-    /// <summary>A COMMIT statement without a time-out. The driver's own commit has one, and would cancel it.</summary>
-    private async Task CommitPatiently()
+    /// <summary>The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit, and releases the locks.</summary>
+    private static Statement Checked(BatchStatement step) => new(
+        $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
+        step.Statement.Values.Add(step.Rows));
+
+    private static int? FailedIn(NpgsqlBatch batch, PostgresException error) =>
+        error.BatchCommand is NpgsqlBatchCommand command ? batch.BatchCommands.IndexOf(command) : null;
+
+    /// <summary>
+    /// Waits for the commit only as long as for a statement; then the outcome is unknown. The commit continues, and PostgreSQL hides its data until the standby
+    /// has it. A warning means that somebody cancelled the wait for the standby.
+    /// </summary>
+    /// <param name="before">Statements to send with the commit.</param>
+    /// <returns>The index of a statement that affected too few rows; null after the commit.</returns>
+    private async ValueTask<int?> Commit(IEnumerable<Statement> before)
     {
-        await using NpgsqlCommand commit = new("COMMIT", connection, transaction) { CommandTimeout = 0 };
-        await commit.ExecuteNonQueryAsync();
+        string? warning = null;
+        connection.Notice += (_, it) => warning = it.Notice.MessageText;
+        var sent = CommitPatiently([.. before, commit]);
+        committing = sent;
+        var unmet = await sent.WaitAsync(
+            hasNoTimeLimit || connection.CommandTimeout == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(connection.CommandTimeout));
+        return unmet is null && warning is not null ? throw new NpgsqlException($"The outcome of the commit is unknown: {warning}") : unmet;
+    }
+
+    /// <summary>Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits the others.</summary>
+    private async Task<int?> CommitPatiently(IReadOnlyList<Statement> statements)
+    {
+        await using var batch = Batch(connection, transaction, statements, hasNoTimeLimit: true);
+        try
+        {
+            await batch.ExecuteNonQueryAsync();
+            return null;
+        }
+        catch (PostgresException error) when (FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
+        {
+            hasFailedBeforeCommit = true;
+            if (error.SqlState == TooFewRows)
+            {
+                return failed;
+            }
+
+            if (PostgresDialect.ToFault(error) is var fault and (Fault.Constraint or Fault.Wrong))
+            {
+                throw new StatementFailedException(failed, fault == Fault.Constraint, error);
+            }
+
+            throw;
+        }
     }
 
     /// <summary>Keeps the connection until PostgreSQL completes the commit or the connection breaks.</summary>

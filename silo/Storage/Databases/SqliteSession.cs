@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
@@ -12,23 +13,7 @@ internal sealed class SqliteSession(PreparedConnection writer) : ISession
 
     public void Begin() => writer.Execute(begin);
 
-    public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
-    {
-        var affected = new int[statements.Count];
-        for (var i = 0; i < affected.Length; i++)
-        {
-            try
-            {
-                affected[i] = writer.Write(statements[i]);
-            }
-            catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
-            {
-                throw new StatementFailedException(i, SqliteDialect.ToFault(error) == Fault.Constraint, affected[..i], error);
-            }
-        }
-
-        return new(affected);
-    }
+    public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements) => new([.. statements.Select(Write)]);
 
     public ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view)
     {
@@ -59,12 +44,39 @@ internal sealed class SqliteSession(PreparedConnection writer) : ISession
         return ValueTask.CompletedTask;
     }
 
+    public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
+    {
+        for (var i = 0; i < steps.Count; i++)
+        {
+            if (Write(steps[i].Statement, i) < steps[i].Rows && steps[i].Expectation != Expectation.Nothing)
+            {
+                return new(i);
+            }
+        }
+
+        beforeCommit();
+        writer.Execute(commit);
+        return new((int?)null);
+    }
+
     /// <summary>Rolls back unless the transaction was committed. After some errors SQLite has already done so.</summary>
     public void End()
     {
         if (SqliteDialect.InTransaction(writer.Connection))
         {
             writer.Execute(rollback);
+        }
+    }
+
+    private int Write(Statement statement, int index)
+    {
+        try
+        {
+            return writer.Write(statement);
+        }
+        catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
+        {
+            throw new StatementFailedException(index, SqliteDialect.ToFault(error) == Fault.Constraint, error);
         }
     }
 }

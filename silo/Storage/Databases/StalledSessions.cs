@@ -12,7 +12,7 @@ internal static class StalledSessions
     public const string Exempt = "SET LOCAL application_name = 'network-backend maintenance'";
 
     /// <summary>
-    /// Ends those that have written something, and gives the <c>place</c> of each. None of them has sent its commit, and a commit that waits for a standby is
+    /// Ends those that have written something, and gives the <c>place</c> of each. None of them has begun its commit, and a commit that waits for a standby is
     /// not among them.
     /// </summary>
     /// <param name="patience">How long ago their last statement began, at least.</param>

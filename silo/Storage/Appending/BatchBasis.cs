@@ -1,0 +1,151 @@
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Chain;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage.Appending;
+
+/// <summary>
+/// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the round trip that takes the lock, or assumed
+/// from what this process wrote last (docs/adr/0048-the-lock-is-held-for-one-round-trip.md).
+/// </summary>
+internal sealed class BatchBasis
+{
+    private readonly StreamHeads cache;
+    private readonly Dictionary<(string Stream, long Version), StreamHead> heads = [];
+    private readonly HashSet<(string Stream, long Version)> ends = [];
+
+    /// <summary>The last event of each stream for which that matters; null for a stream without events.</summary>
+    private readonly Dictionary<string, StreamHead?> tails = new(StringComparer.Ordinal);
+
+    private BatchBasis(StreamHeads cache) => this.cache = cache;
+
+    /// <summary>The last position in the event log; null for a batch without events, which needs no lock.</summary>
+    public long? End { get; private set; }
+
+    /// <summary>The statement that takes the lock, and affects no row if the basis is wrong; null if the basis was read.</summary>
+    public Statement? Check { get; private init; }
+
+    /// <summary>True if another process has appended since this one did.</summary>
+    public bool FoundOthers { get; private set; }
+
+    public IEnumerable<StreamHead> Heads => heads.Values;
+
+    public IEnumerable<StreamHead> Tails => tails.Values.OfType<StreamHead>();
+
+    /// <summary>The basis if no other process has appended since this one did; null if something has to be read.</summary>
+    public static BatchBasis? Assume(IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
+    {
+        var newest = claim.Known.Newest;
+        BatchBasis basis = new(cache) { End = newest.Position, Check = JournalSql.LockIfEndsWith(newest, claim.Name) };
+        return HasEvents(items) && items.All(basis.TryAdd) ? basis : null;
+    }
+
+    /// <summary>Takes the lock if the items have events, and reads their basis, in one round trip.</summary>
+    /// <exception cref="Journals.StorageException">This process has lost the database.</exception>
+    public static async ValueTask<BatchBasis> Read(ISession session, IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
+    {
+        BatchBasis basis = new(cache);
+        var newest = claim.Known.Newest;
+        List<Statement> queries = [];
+        foreach (var request in Requests(items))
+        {
+            if (!basis.FindHead(request))
+            {
+                queries.Add(JournalSql.Head(request.Stream, request.Expected));
+            }
+
+            basis.ends.Add(EndOf(request));
+        }
+
+        if (HasEvents(items))
+        {
+            queries.Add(JournalSql.Lock(newest));
+        }
+
+        // After the lock, so that they stay the last events until the commit.
+        foreach (var stream in Requests(items).SelectMany(NeedTails).Where(it => basis.tails.TryAdd(it, null)))
+        {
+            queries.Add(JournalSql.Tail(stream));
+        }
+
+        foreach (var row in await session.Query<object>(queries, row => JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)))
+        {
+            if (row is JournalEnd end)
+            {
+                claim.Demand(end);
+                (basis.End, basis.FoundOthers) = (end.Position, end.Position != newest.Position);
+            }
+            else
+            {
+                basis.Found((StreamHead)row);
+            }
+        }
+
+        if (basis is { FoundOthers: true, End: { } position })
+        {
+            cache.Doubt(position);
+        }
+
+        return basis;
+    }
+
+    /// <summary>Adds what an item builds on, if that is cached. Only for a basis with an <see cref="End"/>.</summary>
+    /// <returns>False if it needs a query, and so another batch.</returns>
+    public bool TryAdd(WriteItem item)
+    {
+        if (item is not AppendItem { Request: var request })
+        {
+            return true;
+        }
+
+        if (!FindHead(request) || !NeedTails(request).All(FindTail))
+        {
+            return false;
+        }
+
+        ends.Add(EndOf(request));
+        return true;
+    }
+
+    private static IEnumerable<AppendRequest> Requests(IEnumerable<WriteItem> items) => items.OfType<AppendItem>().Select(item => item.Request);
+
+    private static bool HasEvents(IEnumerable<WriteItem> items) => Requests(items).Any(request => !request.IsWithoutEvents);
+
+    /// <summary>The last event that the request writes to its own stream; version 0 for none.</summary>
+    private static (string, long) EndOf(AppendRequest request) => (request.Stream, request.Events.IsEmpty ? 0 : request.Expected + request.Events.Length);
+
+    /// <summary>The streams that get shared events, or a command without events. For other events, the insert itself checks the version.</summary>
+    private static IEnumerable<string> NeedTails(AppendRequest request) =>
+        request.Shared.Select(it => it.Stream).Concat(request.Events.IsEmpty ? [request.Stream] : []);
+
+    /// <summary>Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows none.</summary>
+    private bool FindHead(AppendRequest request)
+    {
+        var head = (request.Stream, request.Expected);
+        if (request.Events.IsEmpty || request.Expected == 0 || ends.Contains(head) || heads.ContainsKey(head))
+        {
+            return true;
+        }
+
+        return cache.Find(request.Stream, request.Expected) is { } cached && heads.TryAdd(head, cached);
+    }
+
+    private bool FindTail(string stream)
+    {
+        if (!tails.ContainsKey(stream) && cache.Last(stream) is { } last)
+        {
+            tails[stream] = heads[(stream, last.Version)] = last;
+        }
+
+        return tails.ContainsKey(stream);
+    }
+
+    private void Found(StreamHead head)
+    {
+        heads[(head.Stream, head.Version)] = head;
+        if (tails.TryGetValue(head.Stream, out var last) && head.Version > (last?.Version ?? 0))
+        {
+            tails[head.Stream] = head;
+        }
+    }
+}

@@ -1,0 +1,1 @@
+-- Nothing: with SQLite, the server itself counts the affected rows before it commits.

@@ -1,0 +1,72 @@
+using System.Buffers.Binary;
+using System.Net;
+using System.Net.Sockets;
+using Npgsql;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>Passes connections on to PostgreSQL, and counts the round trips: each ends with the protocol's Sync message.</summary>
+internal sealed class CountingRelay : IAsyncDisposable
+{
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly CancellationTokenSource _over = new();
+    private readonly NpgsqlConnectionStringBuilder _server;
+    private readonly Task _accepting;
+    private int _roundTrips;
+
+    public CountingRelay(string connection)
+    {
+        _server = new(connection);
+        _listener.Start();
+        _accepting = Accept();
+    }
+
+    /// <summary>The connection string that leads through it.</summary>
+    public string Connection => new NpgsqlConnectionStringBuilder(_server.ConnectionString)
+    {
+        Host = "127.0.0.1", Port = ((IPEndPoint)_listener.LocalEndpoint).Port, SslMode = SslMode.Disable,
+    }.ToString();
+
+    /// <summary>The round trips since the last call.</summary>
+    public int TakeCount() => Interlocked.Exchange(ref _roundTrips, 0);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _over.CancelAsync();
+        await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _listener.Dispose();
+        _over.Dispose();
+    }
+
+    private async Task Accept()
+    {
+        while (true)
+        {
+            _ = Relay(await _listener.AcceptTcpClientAsync(_over.Token), _over.Token);
+        }
+    }
+
+    private async Task Relay(TcpClient accepted, CancellationToken over)
+    {
+        using var client = accepted;
+        using TcpClient server = new() { NoDelay = true };
+        client.NoDelay = true;
+        await server.ConnectAsync(_server.Host!, _server.Port, over);
+        await Task.WhenAny(Send(client.GetStream(), server.GetStream(), over), server.GetStream().CopyToAsync(client.GetStream(), over));
+    }
+
+    private async Task Send(Stream from, Stream to, CancellationToken over)
+    {
+        var head = new byte[5];
+        while (true)
+        {
+            // The first messages of a connection have no type, and begin with their length.
+            await from.ReadExactlyAsync(head, over);
+            var message = new byte[head[0] == 0 ? BinaryPrimitives.ReadInt32BigEndian(head) : 1 + BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(1))];
+            head.CopyTo(message, 0);
+            await from.ReadExactlyAsync(message.AsMemory(head.Length), over);
+            Interlocked.Add(ref _roundTrips, head[0] == 'S' ? 1 : 0);
+            await to.WriteAsync(message, over);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using Npgsql;
+using static NetworkBackend.Tests.Storage.OpenStorage;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>All processes share one lock, so an append holds it for one round trip at most.</summary>
+public class HoldingTheLock
+{
+    private const string Feed = "feed/f:all";
+    private const int LargestBatch = 256;
+
+    [PostgresFact]
+    public async Task takes_one_round_trip_to_read_and_one_to_commit_whoever_wrote_before()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using CountingRelay relay = new(database.Options.Database!);
+        await using var one = await Open(database.Options with { Database = relay.Connection });
+        await using var other = await Open(database);
+        await one.Append(Published(1));
+        await other.Append(Published(2));
+        relay.TakeCount();
+
+        Assert.IsType<AppendResult.Appended>(await one.Append(Published(2, expected: 1)));
+
+        Assert.Equal(2, relay.TakeCount());
+        Assert.Null((await one.Verify()).Break);
+    }
+
+    [PostgresFact]
+    public async Task takes_along_what_arrives_during_the_wait_and_sends_the_next_batch_without_reading()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using CountingRelay relay = new(database.Options.Database!);
+        await using var one = await Open(database.Options with { Database = relay.Connection });
+        await one.Append(Published(0));
+        relay.TakeCount();
+
+        var results = await Task.WhenAll(await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch + 10).Select(it => Published(it))]));
+
+        Assert.Equal(3, relay.TakeCount());
+        Assert.Equal(Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 1)), results);
+        Assert.Equal([2, 20, 2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1"));
+        Assert.Null((await one.Verify()).Break);
+    }
+
+    [PostgresTheory]
+    [InlineData("UPDATE journal_head SET holder = 'another'")]
+    [InlineData("UPDATE journal SET hash = 'another' WHERE position = (SELECT position FROM journal_head)")]
+    [InlineData("UPDATE journal_head SET position = position - 1")]
+    public async Task refuses_a_batch_that_was_sent_without_reading_if_the_database_is_another(string change)
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var one = await Open(database);
+        AppendRequest[] requests = [.. Enumerable.Range(1, LargestBatch + 1).Select(it => Published(it))];
+        requests[^2] = requests[^2] with { Personal = [new(change, [])] };
+
+        var results = await BehindALock(database, one, requests);
+
+        Assert.IsType<AppendResult.Appended>(await results[^2]);
+        await Assert.ThrowsAsync<StorageException>(() => results[^1]);
+        Assert.Equal([2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal"));
+    }
+
+    [Theory, OnDatabases]
+    public async Task keeps_positions_and_the_chain_whole_when_busy_processes_overtake_each_other(DatabaseKind kind)
+    {
+        await using var database = await Databases.Fresh(kind);
+        await using var one = await Open(database);
+        await using var two = await Open(database);
+
+        // Many callers keep the first process busy, so that it assumes to be alone.
+        await Task.WhenAll(Enumerable.Range(0, 10).Select(caller => Task.Run(async () =>
+        {
+            for (var version = 0; version < 30; version++)
+            {
+                Assert.IsType<AppendResult.Appended>(await (caller == 0 ? two : one).Append(Published(caller, version)));
+            }
+        })));
+
+        Assert.Equal(Enumerable.Range(1, 600).Select(it => (long)it), await one.Numbers("SELECT position AS number FROM journal ORDER BY position"));
+        Assert.Equal(Enumerable.Range(1, 300).Select(it => (long)it), (await one.Read(Feed)).Select(it => it.Version));
+        Assert.Null((await two.Verify()).Break);
+    }
+
+    /// <summary>Appends the first request while somebody else has the lock, and the others while it waits.</summary>
+    private static async Task<Task<AppendResult>[]> BehindALock(FreshDatabase database, OpenStorage storage, AppendRequest[] requests)
+    {
+        await using NpgsqlConnection holder = new(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString());
+        await holder.OpenAsync();
+        await using NpgsqlCommand hold = new("BEGIN; SELECT * FROM journal_head FOR UPDATE", holder);
+        await hold.ExecuteNonQueryAsync();
+        var first = storage.Append(requests[0]);
+        await using NpgsqlCommand waiting = new("SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))", holder);
+        await Waiting.Until(async () => (long)(await waiting.ExecuteScalarAsync())! > 0);
+        return [first, .. requests.Skip(1).Select(storage.Append)];
+    }
+
+    private static AppendRequest Published(int update, long expected = 0) =>
+        Request($"update/u:{update}", expected, "published") with { Shared = [new(Feed, "joined", "{}", Caller.System, _ => [])] };
+}
