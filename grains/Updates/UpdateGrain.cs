@@ -18,7 +18,7 @@ namespace NetworkBackend.Updates;
 /// <remarks>There are far more updates than other grains, and most are used once, so they leave the memory early.</remarks>
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
-    IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, TimeProvider clock)
+    IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, ActiveUpdate active, TimeProvider clock)
     : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain
 {
     private UpdateId Id => new(IdText);
@@ -213,6 +213,7 @@ internal sealed partial class UpdateGrain(
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
     private async Task<UpdateViewer> Look(Caller by, CancellationToken cancellation)
     {
+        active.Use();
         while (true)
         {
             var it = Journal.Durable.State;
