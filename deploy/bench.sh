@@ -16,6 +16,7 @@ Modes; without one, the first five run:
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
   --mix            a mix of readers beside 5 writes a second, in a usual network and in one ten times as large
+  --silos          publishing on three silos and on one, with 50 ms to the database
   --deep           long feeds, with 1,000,000 updates
   --responses      large joint responses
   --offerings      the week of one town among the offerings of the whole country
@@ -50,8 +51,8 @@ while [ $# -gt 0 ]; do
     --updates) need_value "$@"; updates=$2; shift 2 ;;
     --seconds) need_value "$@"; seconds=$2; shift 2 ;;
     --tiny) tiny=yes; shift ;;
-    --appends | --start | --posts | --registrations | --pages | --mix | --deep | --responses | --offerings | --files | --search | \
-      --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
+    --appends | --start | --posts | --registrations | --pages | --mix | --silos | --deep | --responses | --offerings | --files | \
+      --search | --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
     *) refuse_option "$1" ;;
   esac
 done
@@ -62,7 +63,7 @@ turns=$(scaled 5 1)
 
 need_sdk
 missing=()
-! wants posts pages mix || command -v wrk >/dev/null || missing+=(wrk)
+! wants posts pages mix silos || command -v wrk >/dev/null || missing+=(wrk)
 compgen -G '/usr/lib/postgresql/*/bin/pgbench' >/dev/null || missing+=(postgresql)
 if [ ${#missing[@]} -gt 0 ]; then
   [ "$(id -u)" = 0 ] || { echo "This needs ${missing[*]}; install them as root." >&2; exit 1; }
@@ -72,11 +73,12 @@ pg=$(dirname "$(compgen -G '/usr/lib/postgresql/*/bin/pgbench' | sort | tail -n 
 
 work=$(mktemp -d)
 chmod 755 "$work"
-server_pid='' baseline_pid=''
+server_pid='' baseline_pid='' cluster_pids=()
 as_postgres() { if [ "$(id -u)" = 0 ]; then setpriv --reuid postgres --regid postgres --clear-groups "$@"; else "$@"; fi; }
 finish() {
   [ -z "$server_pid" ] || kill "$server_pid" 2>/dev/null || true
   [ -z "$baseline_pid" ] || kill "$baseline_pid" 2>/dev/null || true
+  [ ${#cluster_pids[@]} = 0 ] || kill -KILL "${cluster_pids[@]}" 2>/dev/null || true
   [ ! -f "$work/pg/postmaster.pid" ] || as_postgres "$pg/pg_ctl" -D "$work/pg" -m immediate stop >/dev/null 2>&1 || true
   wait 2>/dev/null || true
   rm -rf "$work"
@@ -89,7 +91,7 @@ if [ -z "${BUILT_BENCH:-}" ]; then
   echo "Building …" >&2
   dotnet build "$root/tests/bench/bench.csproj" -c Release -p:RunAnalyzers=false -v quiet --nologo >&2
 fi
-! wants start posts pages mix streams costs || build_program >&2
+! wants start posts pages mix silos streams costs || build_program >&2
 bench() { dotnet "$bench_program" "$@"; }
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])' 2>/dev/null || shuf -i 20000-40000 -n 1; }
@@ -212,6 +214,50 @@ measure_posts() {
     row "one caller publishes an update, $database" "$here ms" "one plain commit: $there ms" "$(ratio "$by" 1) × the time"
     stop_server
   done
+}
+
+# Starts silos and a gateway on a new database, which they reach through the relay: start_cluster NAME FIRST-HOST SILOS
+# Each process has a loopback address of its own, beginning with the gateway at 127.0.0.FIRST-HOST, so that all can use the same ports.
+start_cluster() {
+  local host silos=''
+  sql -c "create database $1"
+  start_server "$work/$1" "$(connection "$1")"
+  stop_server
+  for host in $(seq -f '127.0.0.%g' $(($2 + 1)) $(($2 + $3))); do
+    dotnet "$program" --role silo --advertise "$host" --bind "$host" --port "$port" --data "$work/$1-$host" --offline \
+      --database "$(pg_port=$baseline_port connection "$1")" --journal-key-file "$work/$1/journal.key" --keys-secret-file "$work/$1/keys.secret" \
+      >>"$work/server.log" 2>&1 &
+    cluster_pids+=($!)
+    until_ready "http://$host:$port/health/ready"
+    silos+=${silos:+,}$host:30000
+  done
+  dotnet "$program" --role api --silos "$silos" --bind "127.0.0.$2" --port "$port" --writes-per-minute 0 >>"$work/server.log" 2>&1 &
+  cluster_pids+=($!)
+  until_ready "http://127.0.0.$2:$port/v1/feeds/all"
+}
+
+# Three silos compared with one. The distance to the database makes waiting for the lock decide, and not the processor.
+measure_silos() {
+  local here there by delay
+  delay=$(scaled 50 1)
+  dotnet "$bench_program" distance "$baseline_port" "$pg_port" "$delay" &
+  cluster_pids+=($!)
+  start_cluster one 10 1
+  start_cluster three 20 3
+  publish_on() { # name, first host
+    local address="http://127.0.0.$2:$port"
+    curl -fs -o /dev/null "$address/v1/feeds/all" # a gateway that caches the feed makes each publication wait for it
+    key=$(cat "$work/$1/operator.key") publish "$(scaled 32 1)" "$seconds" | cut -f 1
+  }
+  on_one() { publish_on one 10; }
+  on_three() { publish_on three 20; }
+  seconds=30 warm_up on_one
+  seconds=30 warm_up on_three
+  read -r here there by < <(in_turn on_three on_one)
+  row "updates published a second on three silos, $delay ms to the database" "$here" "on one silo: $there" "$(ratio "$by" 1)"
+  kill -KILL "${cluster_pids[@]}"
+  wait "${cluster_pids[@]}" 2>/dev/null || true
+  cluster_pids=()
 }
 
 # The time until a new server responds, with the demo network: the median of five starts on each database.

@@ -9,6 +9,7 @@ return args switch
     ["appends", var folder, var database, var seconds] => await Appends.Run(folder, database, seconds),
     ["costs", var address, var keyFile, var server, var database, var number] => await Costs.Run(address, keyFile, server, database, number),
     ["deep", var address, var pages] => await Deep.Run(address, pages),
+    ["distance", var port, var target, var milliseconds] => await Distance.Run(port, target, milliseconds),
     ["responses", var folder, var database] => await Responses.Run(folder, database),
     ["registrations", var folder, var database] => await Registrations.Run(folder, database),
     ["offerings", var folder, var database] => await Offerings.Run(folder, database),
@@ -30,6 +31,6 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, mix ADDRESS KEYFILE FROM TO, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, mix ADDRESS KEYFILE FROM TO, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
     return 1;
 }

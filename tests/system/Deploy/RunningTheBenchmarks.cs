@@ -18,6 +18,7 @@ public partial class RunningTheBenchmarks
         ["--registrations"] = "260 register in the first 0 s, none lost, in the order of arrival, postgres",
         ["--pages"] = "memory of the server after this",
         ["--mix"] = "mix of readers beside 5 writes a second, 1 × the usual network",
+        ["--silos"] = "updates published a second on three silos, 1 ms to the database",
         ["--deep"] = "activating a grain with 200 events, postgres",
         ["--responses"] = "submission of it as Docx, postgres",
         ["--offerings"] = "week of one town among 40 offerings, PostgreSQL",
