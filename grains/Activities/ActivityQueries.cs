@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Activities;
 
-[GrainType("activity-queries"), StatelessWorker]
+[GrainType("activity-queries"), StatelessWorker, Reentrant]
 internal sealed class ActivityQueries(IReadModel readModel) : Grain, IActivityQueries
 {
     public Task<ImmutableArray<ActivityView>> List(Caller by, ActivityFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation) =>

@@ -9,7 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
 
-[GrainType("agenda-queries"), StatelessWorker]
+[GrainType("agenda-queries"), StatelessWorker, Reentrant]
 internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaRows rows, TimeProvider clock) : Grain, IAgendaQueries
 {
     private const int ActivitiesAtOnce = 200;

@@ -5,9 +5,9 @@ namespace NetworkBackend.Agendas;
 
 /// <summary>
 /// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
-/// copy includes everything that was acknowledged (ADR 45). Thread-safe: callers that meet each read for themselves, and any of their results may stay.
+/// copy includes everything that was acknowledged (ADR 45). Thread-safe: of callers that meet, one renews the copy, and the others use its result.
 /// </summary>
-internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : ISingleton
+internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : ISingleton, IDisposable
 {
     /// <summary>After more changes than these, everything is read again.</summary>
     private const int MostChanges = 500;
@@ -15,19 +15,57 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     /// <summary>Erasures that are repeated after a restore are no public changes, and must still take effect.</summary>
     private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
 
+    private readonly SemaphoreSlim renewing = new(1);
     private Copy? copy;
 
     public async Task<AgendaSources> Current(CancellationToken cancellation)
     {
-        var known = Volatile.Read(ref copy);
-        var current = (known is not null && clock.GetElapsedTime(known.Loaded) < longest ? await Refreshed(known, cancellation) : null)
-            ?? await Load(cancellation);
-        if (!ReferenceEquals(current, known))
+        // The position that the result must include: the newest one that this call saw first.
+        long? needed = null;
+        while (true)
         {
-            Volatile.Write(ref copy, current);
-        }
+            var known = Volatile.Read(ref copy);
+            if (known?.Position >= needed)
+            {
+                return known.Sources;
+            }
 
-        return current.Sources;
+            var changes = known is not null && clock.GetElapsedTime(known.Loaded) < longest ? await ChangesAfter(known, cancellation) : null;
+            if (changes is [])
+            {
+                return known!.Sources;
+            }
+
+            needed ??= changes?[^1].Position;
+            if (await Renew(known, changes, cancellation) is { } renewed)
+            {
+                return renewed.Sources;
+            }
+        }
+    }
+
+    public void Dispose() => renewing.Dispose();
+
+    /// <summary>Applies the changes, or reads everything if there is no list of them. Null if another caller has replaced the copy meanwhile.</summary>
+    private async Task<Copy?> Renew(Copy? known, IReadOnlyList<Entry>? changes, CancellationToken cancellation)
+    {
+        await renewing.WaitAsync(cancellation);
+        try
+        {
+            if (!ReferenceEquals(known, copy))
+            {
+                return null;
+            }
+
+            var renewed = known is null || changes is null ? await Load(cancellation)
+                : new(await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation), changes[^1].Position, known.Loaded);
+            Volatile.Write(ref copy, renewed);
+            return renewed;
+        }
+        finally
+        {
+            renewing.Release();
+        }
     }
 
     /// <summary>The position is read first: rows that are newer than it are merely read once more.</summary>
@@ -40,17 +78,12 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     }
 
     /// <summary>Null if too much has changed.</summary>
-    private async Task<Copy?> Refreshed(Copy known, CancellationToken cancellation)
+    private async Task<IReadOnlyList<Entry>?> ChangesAfter(Copy known, CancellationToken cancellation)
     {
         var changes = await readModel.Query(
             $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MostChanges + 1L}",
-            row => (Position: row.Long("seq"), Resource: row.Text("resource"), Id: row.Text("id")), cancellation);
-        return changes.Length switch
-        {
-            0 => known,
-            > MostChanges => null,
-            _ => new(await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation), changes[^1].Position, known.Loaded),
-        };
+            row => new Entry(row.Long("seq"), row.Text("resource"), row.Text("id")), cancellation);
+        return changes.Length > MostChanges ? null : changes;
     }
 
     private async Task<AgendaSources> Changed(AgendaSources sources, ILookup<string, string> changed, CancellationToken cancellation)
@@ -71,6 +104,9 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private static async Task<IEnumerable<T>> Replaced<T>(
         IEnumerable<T> known, Func<T, string> idOf, HashSet<string> changed, Func<IReadOnlyCollection<string>, Task<ImmutableArray<T>>> read) =>
         changed.Count == 0 ? known : known.Where(it => !changed.Contains(idOf(it))).Concat(await read(changed));
+
+    /// <summary>An entry of the change log.</summary>
+    private sealed record Entry(long Position, string Resource, string Id);
 
     /// <param name="Sources">The sources.</param>
     /// <param name="Position">They include all public changes up to this one.</param>

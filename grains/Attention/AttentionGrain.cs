@@ -9,7 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Attention;
 
-[GrainType("attention"), StatelessWorker]
+[GrainType("attention"), StatelessWorker, Reentrant]
 internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, MailQueue mails, IMailSender post, TimeProvider clock) : Grain, IAttention
 {
     public async Task<ImmutableArray<string>> See(Caller by, OrganisationId organisation, ImmutableArray<string> things, CancellationToken cancellation)

@@ -75,10 +75,10 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
     private CentreView View(Versioned<Centre> of) => CentreQueries.View(Id, of.Version, of.State, clock);
 }
 
-[GrainType("centre-queries"), StatelessWorker]
+[GrainType("centre-queries"), StatelessWorker, Reentrant]
 internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : Grain, ICentreQueries
 {
-    /// <summary>Centres that are known to exist. Centres are never deleted.</summary>
+    /// <summary>Centres that are known to exist. Centres are never deleted, so calls that interleave can only add to it.</summary>
     private readonly HashSet<OrganisationId> there = [];
 
     public static CentreView View(OrganisationId id, long version, Centre centre, TimeProvider clock) =>

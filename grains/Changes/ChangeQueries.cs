@@ -4,7 +4,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Changes;
 
-[GrainType("change-queries"), StatelessWorker]
+[GrainType("change-queries"), StatelessWorker, Reentrant]
 internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQueries
 {
     public async Task<long> Last(CancellationToken cancellation) =>

@@ -10,7 +10,8 @@ internal interface IExported<TView>
     Task<ExportSlice<TView>> Read(ExportRange range, CancellationToken cancellation);
 }
 
-[GrainType("export-queries"), StatelessWorker]
+/// <remarks>Not reentrant, so that a silo holds the histories of four slices at most. It only reads.</remarks>
+[GrainType("export-queries"), StatelessWorker(4)]
 internal sealed class ExportQueries(IServiceProvider services) : Grain, IExportQueries
 {
     public Task<ExportSlice<TView>> Read<TView>(ExportRange range, CancellationToken cancellation) =>

@@ -7,7 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Consultations;
 
-[GrainType("consultation-queries"), StatelessWorker]
+[GrainType("consultation-queries"), StatelessWorker, Reentrant]
 internal sealed class ConsultationQueries(IReadModel readModel, TimeProvider clock) : Grain, IConsultationQueries
 {
     /// <summary>Many more than are open at any time.</summary>

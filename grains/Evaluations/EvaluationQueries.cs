@@ -7,7 +7,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Evaluations;
 
-[GrainType("evaluation-queries"), StatelessWorker]
+[GrainType("evaluation-queries"), StatelessWorker, Reentrant]
 internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluationQueries
 {
     public Task<ImmutableArray<ComparedResult>> Compare(ComparisonFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation) =>

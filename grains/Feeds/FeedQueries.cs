@@ -9,7 +9,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Feeds;
 
-[GrainType("feed-queries"), StatelessWorker]
+[GrainType("feed-queries"), StatelessWorker, Reentrant]
 internal sealed class FeedQueries(FeedEntries entries, IReadModel readModel, TimeProvider clock) : Grain, IFeedQueries
 {
     public Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>

@@ -8,8 +8,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Files;
 
-[GrainType("file-queries"), StatelessWorker]
-internal sealed class FileQueries(IReadModel readModel, IEventStore store, TimeProvider clock) : Grain, IFileQueries
+[GrainType("file-queries"), StatelessWorker, Reentrant]
+internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEventStore store, TimeProvider clock) : Grain, IFileQueries
 {
     /// <summary>Not more updates are asked whether the caller may see them, so that one request costs little.</summary>
     private const int MostUses = 20;
@@ -63,14 +63,14 @@ internal sealed class FileQueries(IReadModel readModel, IEventStore store, TimeP
 
     public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
-        var found = (await readModel.Query(
+        var found = (await large.Query(
             Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
             row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
             cancellation)).ToDictionary(it => it.Id, it => it.Text);
         return [.. ids.Select(it => found.GetValueOrDefault(it, ""))];
     }
 
-    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation) => await readModel.Query(
+    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation) => await large.Query(
         $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
         row => FileCipher.Decrypt(row.Text("secret"), number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
 
@@ -78,7 +78,7 @@ internal sealed class FileQueries(IReadModel readModel, IEventStore store, TimeP
         [Statement.Of($"INSERT INTO file_part (upload, number, content) VALUES ({to.Upload}, {number}, {FileCipher.Encrypt(to, number, content.AsSpan())})")],
         clock.Now(), cancellation);
 
-    public async Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) => await readModel.Query(
+    public async Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) => await large.Query(
         $"SELECT content FROM file_part WHERE upload = {of.Upload} AND number = {number}",
         row => FileCipher.Decrypt(of.Secret, number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
 

@@ -103,7 +103,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         Saying(row.Text("title"), row.Text("body")));
 }
 
-[GrainType("intake-queries"), StatelessWorker]
+[GrainType("intake-queries"), StatelessWorker, Reentrant]
 internal sealed class IntakeQueries(IReadModel readModel) : Grain, IIntakeQueries
 {
     public async Task<Outcomes.Outcome<ImmutableArray<MergeProposal>>> Proposals(

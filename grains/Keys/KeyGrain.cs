@@ -195,7 +195,7 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
     }
 }
 
-[GrainType("key-queries"), StatelessWorker]
+[GrainType("key-queries"), StatelessWorker, Reentrant]
 internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Grain, IKeyQueries
 {
     /// <summary>The first event in a key's stream records who issued it.</summary>

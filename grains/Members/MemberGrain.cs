@@ -23,7 +23,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal) : Event
     private MemberView View(Versioned<Member> of) => new(Id, of.Version, of.State.Profile!);
 }
 
-[GrainType("member-queries"), StatelessWorker]
+[GrainType("member-queries"), StatelessWorker, Reentrant]
 internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQueries
 {
     public Task<ImmutableArray<MemberView>> List(string? kind, string? after, int limit, CancellationToken cancellation)

@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Networks;
 
-[GrainType("network-queries"), StatelessWorker]
+[GrainType("network-queries"), StatelessWorker, Reentrant]
 internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) : Grain, INetworkQueries
 {
     public static NetworkView View(NetworkId id, long version, NetworkProfile profile, TimeProvider clock) =>

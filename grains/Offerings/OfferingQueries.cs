@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Offerings;
 
-[GrainType("offering-queries"), StatelessWorker]
+[GrainType("offering-queries"), StatelessWorker, Reentrant]
 internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy copy, TimeProvider clock) : Grain, IOfferingQueries
 {
     private const int AtOnce = 500;

@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors;
 
-[GrainType("door-queries"), StatelessWorker]
+[GrainType("door-queries"), StatelessWorker, Reentrant]
 internal sealed class DoorQueries(IReadModel readModel, AgendaSourcesCopy copy) : Grain, IDoorQueries
 {
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) => (await StreetAt(now, cancellation)).Doors;

@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Pages;
 
-[GrainType("page-queries"), StatelessWorker]
+[GrainType("page-queries"), StatelessWorker, Reentrant]
 internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
 {
     public async Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation)

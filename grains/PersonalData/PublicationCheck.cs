@@ -11,7 +11,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.PersonalData;
 
-[GrainType("publication-check"), StatelessWorker]
+[GrainType("publication-check"), StatelessWorker, Reentrant]
 internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) : Grain, IPublicationCheck
 {
     /// <summary>The maximum number of findings. After these are confirmed, the next check returns the rest.</summary>

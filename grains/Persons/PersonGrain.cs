@@ -157,7 +157,7 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
         row.IdOrNull<OrganisationId>("organisation"), row.Text("role"));
 }
 
-[GrainType("person-queries"), StatelessWorker]
+[GrainType("person-queries"), StatelessWorker, Reentrant]
 internal sealed class PersonQueries(IReadModel readModel, Identities identities, TimeProvider clock) : Grain, IPersonQueries
 {
     public static PersonDetails Details(IRow row) => new(row.Text("name"), row.TextOrNull("email"));

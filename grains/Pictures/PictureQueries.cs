@@ -4,8 +4,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
 
-[GrainType("picture-queries"), StatelessWorker]
-internal sealed class PictureQueries(IReadModel readModel) : Grain, IPictureQueries
+[GrainType("picture-queries"), StatelessWorker, Reentrant]
+internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : Grain, IPictureQueries
 {
     public async Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation) => ids.IsEmpty ? []
         : [.. (await readModel.Query(
@@ -32,7 +32,7 @@ internal sealed class PictureQueries(IReadModel readModel) : Grain, IPictureQuer
         }
 
         var wanted = widths.Any(it => it >= width) ? widths.First(it => it >= width) : widths[^1];
-        return (await readModel.Query(
+        return (await large.Query(
             $"SELECT width, height, content FROM picture_file WHERE picture = {id.Value} AND width = {wanted}",
             row => new PictureFile((int)row.Long("width"), (int)row.Long("height"), ImmutableArray.Create(row.Bytes("content"))),
             cancellation)).SingleOrDefault();

@@ -284,7 +284,7 @@ internal sealed partial class SourceGrain(
     private partial void Polled(SourceId source, string outcome, int items, int @new);
 }
 
-[GrainType("source-queries"), StatelessWorker]
+[GrainType("source-queries"), StatelessWorker, Reentrant]
 internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQueries
 {
     public async Task<Outcome<ImmutableArray<SourceView>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation) =>

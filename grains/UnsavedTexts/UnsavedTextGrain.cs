@@ -8,7 +8,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.UnsavedTexts;
 
-[GrainType("unsaved-texts"), StatelessWorker]
+[GrainType("unsaved-texts"), StatelessWorker, Reentrant]
 internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, TimeProvider clock) : Grain, IUnsavedTexts
 {
     public async Task<ImmutableArray<UnsavedText>> List(Caller by, OrganisationId? organisation, CancellationToken cancellation)

@@ -9,7 +9,7 @@ namespace NetworkBackend.Updates;
 /// <summary>
 /// The index for search has published updates only, so this compares the terms of the texts themselves. A centre has some hundred updates, not thousands.
 /// </summary>
-[GrainType("staff-update-queries"), StatelessWorker]
+[GrainType("staff-update-queries"), StatelessWorker, Reentrant]
 internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUpdateQueries
 {
     /// <summary>Shorter beginnings of words would match too much.</summary>

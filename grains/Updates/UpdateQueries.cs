@@ -14,7 +14,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
 
-[GrainType("update-queries"), StatelessWorker]
+[GrainType("update-queries"), StatelessWorker, Reentrant]
 internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy) : Grain, IUpdateQueries
 {
     public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)

@@ -12,7 +12,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Versions;
 
-[GrainType("version-queries"), StatelessWorker]
+[GrainType("version-queries"), StatelessWorker, Reentrant]
 internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IEnumerable<IConcept> concepts) : Grain, IVersionQueries
 {
     private static readonly string[] updateTexts = ["update.drafted", "update.edited", "update.revised"];

@@ -22,7 +22,7 @@ namespace NetworkBackend.Waiting;
 /// Collects an organisation's tasks from several lists. Their deadlines share no index, so each page reads all of them: an organisation has tens of tasks, not
 /// thousands.
 /// </summary>
-[GrainType("waiting-queries"), StatelessWorker]
+[GrainType("waiting-queries"), StatelessWorker, Reentrant]
 internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, TimeProvider clock) : Grain, IWaitingQueries
 {
     private const int AtOnce = 50;

@@ -274,7 +274,7 @@ internal sealed partial class WebhookGrain(
     private partial void NotDelivered(Exception error);
 }
 
-[GrainType("webhook-queries"), StatelessWorker]
+[GrainType("webhook-queries"), StatelessWorker, Reentrant]
 internal sealed class WebhookQueries(IReadModel readModel, TimeProvider clock) : Grain, IWebhookQueries
 {
     public async Task<Outcome<ImmutableArray<WebhookView>>> List(

@@ -4,7 +4,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Feeds.Syndication;
 
-[GrainType("syndication-queries"), StatelessWorker]
+[GrainType("syndication-queries"), StatelessWorker, Reentrant]
 internal sealed class SyndicationQueries(FeedHistory history, SyndicatedEntries entries, ArchivedEntries archived) : Grain, ISyndicationQueries
 {
     public async Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation)

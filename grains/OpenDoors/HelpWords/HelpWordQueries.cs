@@ -4,7 +4,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.OpenDoors.HelpWords;
 
-[GrainType("help-word-queries"), StatelessWorker]
+[GrainType("help-word-queries"), StatelessWorker, Reentrant]
 internal sealed class HelpWordQueries : Grain, IHelpWordQueries
 {
     public async Task<ImmutableArray<FoundHelp>> Find(string typed, string language, CancellationToken cancellation)

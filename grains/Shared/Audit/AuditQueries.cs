@@ -22,7 +22,8 @@ internal static class AuditRefusals
         RefusalKind.NotFound, "audit.no_stream", "The stream does not exist, or you may not see it. `/v1/audit` names the available streams in `stream`.");
 }
 
-[GrainType("audit-queries"), StatelessWorker]
+/// <remarks>Not reentrant, so that a silo verifies four slices of the event log at most. It only reads.</remarks>
+[GrainType("audit-queries"), StatelessWorker(4)]
 internal sealed class AuditQueries(
     IReadModel readModel, IVerification verification, IEnumerable<IConcept> concepts, IErasableDetails details) : Grain, IAuditQueries
 {

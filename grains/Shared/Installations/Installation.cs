@@ -6,7 +6,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Installations;
 
-[GrainType("installation"), StatelessWorker]
+[GrainType("installation"), StatelessWorker, Reentrant]
 internal sealed class Installation(IReadModel readModel) : Grain, IInstallation
 {
     public Task Present(CancellationToken cancellation) => Task.CompletedTask;

@@ -10,7 +10,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Search;
 
-[GrainType("search-queries"), StatelessWorker]
+/// <remarks>Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.</remarks>
+[GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IEnumerable<IConcept> concepts) : Grain, ISearchQueries
 {
     public async Task<ImmutableArray<FoundThing>> Find(Caller by, SearchRequest request, SearchCursor? after, int limit, CancellationToken cancellation)

@@ -1,0 +1,47 @@
+using System.Reflection;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Tests.Architecture;
+
+/// <summary>
+/// Unless it is reentrant, a stateless worker serves as many calls at a time as the machine has cores. Two calls that wait for a commit would then stop all
+/// others.
+/// </summary>
+public class StatelessWorkers
+{
+    private static readonly Type[] all = [.. typeof(IReadModel).Assembly.GetTypes().Where(it => it.IsDefined(typeof(StatelessWorkerAttribute)))];
+
+    [Fact]
+    public void are_found() => Assert.True(all.Length > 30);
+
+    [Fact]
+    public void are_reentrant_or_name_their_limit() => Assert.Empty(all.Where(it => !IsReentrant(it) && !HasLimit(it)).Select(it => it.Name));
+
+    [Fact]
+    public void with_a_limit_do_not_write() => Assert.Empty(
+        from worker in all
+        where !IsReentrant(worker) && FieldsOf(worker).Any(it => it.FieldType == typeof(IEventStore))
+        select worker.Name);
+
+    /// <summary>Name a field here only if calls that interleave cannot harm it, and say why in its comment.</summary>
+    [Fact]
+    public void that_are_reentrant_have_no_state() => Assert.Equal(
+        ["CentreQueries.there"],
+        from worker in all
+        where IsReentrant(worker)
+        from field in FieldsOf(worker)
+        where IsState(field)
+        select $"{worker.Name}.{field.Name}");
+
+    private static bool IsReentrant(Type worker) => worker.IsDefined(typeof(ReentrantAttribute));
+
+    private static bool HasLimit(Type worker) =>
+        worker.CustomAttributes.Single(it => it.AttributeType == typeof(StatelessWorkerAttribute)).ConstructorArguments.Count > 0;
+
+    private static FieldInfo[] FieldsOf(Type worker) =>
+        worker.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
+
+    /// <summary>Everything but the services of the constructor, whose fields the compiler names. A scoped service belongs to one activation.</summary>
+    private static bool IsState(FieldInfo field) => !field.Name.EndsWith(">P", StringComparison.Ordinal) || field.FieldType.IsAssignableTo(typeof(IScoped));
+}
