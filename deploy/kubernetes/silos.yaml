@@ -110,6 +110,7 @@ spec:
         resources: { requests: { storage: 1Gi } }
 ---
 # The name that gateways resolve. Includes silos that are not ready, because they still serve what they have in memory.
+# Gateways probe each address on the gateway port, and leave out silos that hang or are declared dead.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,9 +1,12 @@
 using System.Collections.Immutable;
 using System.Data.Common;
+using System.Net;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using NetworkBackend.Silo.Engine.Probes;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage.Databases;
 using Orleans.Configuration;
@@ -25,7 +28,7 @@ internal static class OrleansHosting
     /// </summary>
     private static readonly TimeSpan GatewayTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan BetweenAttempts = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// How long a stopping silo tries to record that it stops. If the database is unavailable, the other silos detect its end by missing heartbeats.
@@ -62,8 +65,10 @@ internal static class OrleansHosting
     {
         UseSystemClock(client.Services);
         client.Services.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
-        client.Services.AddSingleton<IGatewayListProvider>(_ => new NamedSilos(silos, PollInterval));
-        client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = PollInterval);
+        client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
+            new NamedSilos(silos, Dns.GetHostAddressesAsync), services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
+            services.GetRequiredService<ILogger<RespondingSilos>>(), services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping));
+        client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = ProbeInterval);
         client.Services.Configure<ClientMessagingOptions>(options => options.ResponseTimeout = GatewayTimeout);
         client.UseConnectionRetryFilter(async (_, cancellation) =>
         {
@@ -101,6 +106,7 @@ internal static class OrleansHosting
     {
         silo.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
         silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
+        silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
         silo.UseAdoNetClustering((OptionsBuilder<AdoNetClusteringSiloOptions> options) => options.Configure<IDatabase>(
             (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
         silo.Services.AddSingleton<IMembershipTable>(services => new MembershipByDatabaseClock(
@@ -121,6 +127,16 @@ internal static class OrleansHosting
         // By default Orleans uses the same time limit for stopping as for joining: several minutes, after which supervisors have killed the process.
         silo.Services.AddOptions<ClusterMembershipOptions>().Configure<IHostApplicationLifetime>(
             (options, lifetime) => lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = Farewell));
+    }
+
+    private static void RespondToProbes(IConnectionBuilder connections)
+    {
+        var own = connections.ApplicationServices.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
+        var membership = connections.ApplicationServices.GetRequiredService<IClusterMembershipService>();
+        connections.Use(next => connection => ProbeResponder.Serve(connection, next, Report));
+
+        ProbeResult.Responded Report() => new(
+            own, [.. membership.CurrentSnapshot.Members.Values.Where(it => it.Status == SiloStatus.Dead).Select(it => it.SiloAddress.ToParsableString())]);
     }
 
     /// <summary>

@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using System.Net;
+
+namespace NetworkBackend.Silo.Engine.Probes;
+
+/// <summary>Which silos a gateway uses, decided anew after each round of probes (docs/adr/0050).</summary>
+internal sealed record SiloChoice
+{
+    /// <summary>As long as a call may take: a silo that is slower is of no use anyway.</summary>
+    public static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>For a silo that is left out while others respond. It does not delay each round, and returns only when it is quick again.</summary>
+    public static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(1);
+
+    public static SiloChoice Initial { get; } = new();
+
+    public ImmutableArray<IPEndPoint> Used { get; private init; } = [];
+
+    /// <summary>False if no living silo responded in the last round, so that <see cref="Used"/> is a guess.</summary>
+    public bool IsConfirmed { get; private init; }
+
+    /// <summary>Kept for good: a dead silo never returns under its name, and the silo that reported it may be silent next time.</summary>
+    private ImmutableHashSet<string> Dead { get; init; } = [];
+
+    public TimeSpan TimeoutFor(IPEndPoint silo) => IsConfirmed && !Used.Contains(silo) ? ShortTimeout : LongTimeout;
+
+    /// <summary>
+    /// Uses the silos that responded and that none calls dead. If there is none, the gateway itself or all machines may be slow: it keeps the silos that it
+    /// had, or else tries all.
+    /// </summary>
+    /// <param name="probes">The result for every silo that the names resolve to.</param>
+    public SiloChoice After(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
+    {
+        var dead = Dead.Union(probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.Dead));
+        var living = Where(it => it is ProbeResult.Responded responded && !dead.Contains(responded.Silo));
+        if (!living.IsEmpty)
+        {
+            return new() { Used = living, IsConfirmed = true, Dead = dead };
+        }
+
+        var slow = Where(it => it is ProbeResult.TimedOut);
+        ImmutableArray<IPEndPoint>[] guesses = [[.. slow.Intersect(Used)], slow, Where(_ => true)];
+        return new() { Used = guesses.FirstOrDefault(it => !it.IsEmpty, []), Dead = dead };
+
+        ImmutableArray<IPEndPoint> Where(Func<ProbeResult, bool> holds) => [.. probes.Where(it => holds(it.Result)).Select(it => it.Silo)];
+    }
+}

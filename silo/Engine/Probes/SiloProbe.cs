@@ -1,0 +1,72 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+
+namespace NetworkBackend.Silo.Engine.Probes;
+
+/// <summary>
+/// Asks one silo whether it runs, for one caller at a time. It keeps a connection to the gateway port beside that of Orleans, so a network fault that
+/// leaves open connections silent is noticed too. <see cref="ProbeResponder"/> is the other side.
+/// </summary>
+internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
+{
+    private Socket? _socket;
+
+    /// <summary>Gives <see cref="ProbeResult.TimedOut"/> when it is cancelled.</summary>
+    public async Task<ProbeResult> Ask(CancellationToken timeout)
+    {
+        var wasConnected = _socket is not null;
+        var result = await Try(timeout);
+        if (result is ProbeResult.Responded)
+        {
+            return result;
+        }
+
+        // A late response must not be taken for the next one. If the old connection was closed, a new process may listen there by now.
+        Dispose();
+        return wasConnected && result is ProbeResult.Refused ? await Ask(timeout) : result;
+    }
+
+    public void Dispose() => Interlocked.Exchange(ref _socket, null)?.Dispose();
+
+    private async Task<ProbeResult> Try(CancellationToken timeout)
+    {
+        try
+        {
+            if (_socket is not { } socket)
+            {
+                _socket = socket = new(silo.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+                await socket.ConnectAsync(silo, timeout);
+            }
+
+            await socket.SendAsync(ProbeResponder.Question, timeout);
+            return await Read(socket, timeout) is [var own, .. var dead] ? new ProbeResult.Responded(own, [.. dead]) : new ProbeResult.Refused();
+        }
+        catch (OperationCanceledException)
+        {
+            return new ProbeResult.TimedOut();
+        }
+        catch (Exception error) when (error is SocketException or IOException or ObjectDisposedException)
+        {
+            return new ProbeResult.Refused();
+        }
+    }
+
+    /// <summary>The lines before the empty one; none if the connection ends first.</summary>
+    private static async Task<List<string>> Read(Socket socket, CancellationToken timeout)
+    {
+        using StreamReader reader = new(new NetworkStream(socket, ownsSocket: false), Encoding.ASCII);
+        List<string> lines = [];
+        while (await reader.ReadLineAsync(timeout) is { } line)
+        {
+            if (line.Length == 0)
+            {
+                return lines;
+            }
+
+            lines.Add(line);
+        }
+
+        return [];
+    }
+}

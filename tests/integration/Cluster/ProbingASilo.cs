@@ -1,0 +1,124 @@
+using System.IO.Pipelines;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Microsoft.AspNetCore.Connections;
+using NetworkBackend.Silo.Engine.Probes;
+
+namespace NetworkBackend.Tests.Cluster;
+
+/// <summary>Both sides of a probe, over a real connection.</summary>
+public sealed class ProbingASilo : IDisposable
+{
+    private static readonly CancellationToken none = CancellationToken.None;
+    private readonly TcpListener _port = new(IPAddress.Loopback, Ports.Take());
+    private readonly SiloProbe _probe;
+
+    public ProbingASilo()
+    {
+        _port.Start();
+        _probe = new((IPEndPoint)_port.LocalEndpoint);
+    }
+
+    [Fact]
+    public async Task gives_its_name_and_the_dead_again_and_again_on_one_connection()
+    {
+        var serving = Serve(new("a@1", ["b@1", "c@1"]));
+
+        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Ask(none)));
+        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Ask(none)));
+        _probe.Dispose();
+        Assert.Null(await serving);
+    }
+
+    [Fact]
+    public async Task times_out_while_it_hangs_and_ignores_its_late_response()
+    {
+        using CancellationTokenSource timeout = new();
+        var asking = _probe.Ask(timeout.Token);
+        using var hanging = await _port.AcceptSocketAsync();
+        await hanging.ReceiveAsync(new byte[4]);
+        await timeout.CancelAsync();
+        Assert.IsType<ProbeResult.TimedOut>(await asking);
+
+        await hanging.SendAsync("late@1\n\n"u8.ToArray());
+        _ = Serve(new("a@1", []));
+        Assert.Equal(["a@1"], Names(await _probe.Ask(none)));
+    }
+
+    [Fact]
+    public async Task finds_a_new_process_on_the_same_port_at_once()
+    {
+        var asking = _probe.Ask(none);
+        using (var first = await _port.AcceptSocketAsync())
+        {
+            await first.SendAsync("a@1\n\n"u8.ToArray());
+            await asking;
+        }
+
+        _ = Serve(new("a@2", ["a@1"]));
+        Assert.Equal(["a@2", "a@1"], Names(await _probe.Ask(none)));
+    }
+
+    [Theory, InlineData(""), InlineData("\n"), InlineData("a@1\nb@")]
+    public async Task is_refused_by_a_response_that_is_not_whole(string response)
+    {
+        var asking = _probe.Ask(none);
+        using var silo = await _port.AcceptSocketAsync();
+        await silo.SendAsync(Encoding.ASCII.GetBytes(response));
+        silo.Shutdown(SocketShutdown.Send);
+
+        Assert.IsType<ProbeResult.Refused>(await asking);
+    }
+
+    [Fact]
+    public async Task is_refused_when_it_has_ended()
+    {
+        _port.Stop();
+
+        Assert.IsType<ProbeResult.Refused>(await _probe.Ask(none));
+    }
+
+    [Theory, InlineData("\u0040\0\0\0preamble", "\u0040\0\0\0preamble"), InlineData("wh", null), InlineData("", null)]
+    public async Task leaves_other_connections_to_orleans(string sent, string? passedOn)
+    {
+        var serving = Serve(new("a@1", []));
+        using TcpClient client = new();
+        await client.ConnectAsync((IPEndPoint)_port.LocalEndpoint);
+        await client.Client.SendAsync(Encoding.ASCII.GetBytes(sent));
+        client.Client.Shutdown(SocketShutdown.Send);
+
+        Assert.Equal(passedOn, await serving);
+    }
+
+    public void Dispose()
+    {
+        _probe.Dispose();
+        _port.Dispose();
+    }
+
+    private static string[] Names(ProbeResult result) => result is ProbeResult.Responded it ? [it.Silo, .. it.Dead] : [];
+
+    /// <summary>Serves one connection, and returns what Orleans would have read of it.</summary>
+    private async Task<string?> Serve(ProbeResult.Responded report)
+    {
+        using var client = await _port.AcceptTcpClientAsync();
+        await using DefaultConnectionContext connection = new() { Transport = new Pipes(client.GetStream()) };
+        string? passedOn = null;
+        await ProbeResponder.Serve(connection, Next, () => report);
+        return passedOn;
+
+        async Task Next(ConnectionContext other)
+        {
+            using StreamReader reader = new(other.Transport.Input.AsStream());
+            passedOn = await reader.ReadToEndAsync();
+        }
+    }
+
+    private sealed class Pipes(Stream stream) : IDuplexPipe
+    {
+        public PipeReader Input { get; } = PipeReader.Create(stream);
+
+        public PipeWriter Output { get; } = PipeWriter.Create(stream);
+    }
+}

@@ -1,0 +1,56 @@
+using System.Net;
+using System.Net.Sockets;
+using NetworkBackend.Silo.Engine.Probes;
+
+namespace NetworkBackend.Tests.Cluster;
+
+public class ResolvingSilos
+{
+    private static readonly IPEndPoint a = IPEndPoint.Parse("192.0.2.1:30000");
+    private static readonly IPEndPoint b = IPEndPoint.Parse("192.0.2.2:30000");
+    private readonly NamedSilos _silos;
+    private Task<IPAddress[]> _answer = Task.FromResult<IPAddress[]>([a.Address]);
+    private int _lookups;
+
+    public ResolvingSilos() => _silos = new([new("silos", 30000), new("silos", 30000)], _ =>
+    {
+        _lookups++;
+        return _answer;
+    });
+
+    [Fact]
+    public async Task follows_the_name()
+    {
+        Assert.Equal<IPEndPoint>([a], await _silos.Find());
+        _answer = Task.FromResult<IPAddress[]>([b.Address]);
+        Assert.Equal<IPEndPoint>([b], await _silos.Find());
+    }
+
+    [Fact]
+    public async Task waits_for_the_first_answer()
+    {
+        TaskCompletionSource<IPAddress[]> late = new();
+        _answer = late.Task;
+        var finding = _silos.Find();
+        late.SetResult([b.Address]);
+        Assert.Equal<IPEndPoint>([b], await finding);
+    }
+
+    [Theory, InlineData(SocketError.TryAgain, 1), InlineData(SocketError.HostNotFound, 0), InlineData(SocketError.NoData, 0)]
+    public async Task forgets_silos_only_if_the_name_is_gone(SocketError error, int left)
+    {
+        await _silos.Find();
+        _answer = Task.FromException<IPAddress[]>(new SocketException((int)error));
+        Assert.Equal(left, (await _silos.Find()).Length);
+    }
+
+    [Fact]
+    public async Task goes_on_while_the_name_server_hangs()
+    {
+        await _silos.Find();
+        _answer = new TaskCompletionSource<IPAddress[]>().Task;
+        Assert.Equal<IPEndPoint>([a], await _silos.Find());
+        Assert.Equal<IPEndPoint>([a], await _silos.Find());
+        Assert.Equal(2, _lookups);
+    }
+}
