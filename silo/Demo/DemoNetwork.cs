@@ -30,8 +30,11 @@ internal sealed class DemoNetwork(
         await Task.WhenAll([.. demo.Networks.Select(it => Load(it, cancellation)), offerings.Load(demo, cancellation)]);
 
         // Past activities have no entries in feeds, so the order does not matter and they can load in parallel.
-        var past = activities.LoadPast(demo, cancellation);
+        await Task.WhenAll(activities.LoadPast(demo, cancellation), LoadInOrder(demo, folder, cancellation));
+    }
 
+    private async Task LoadInOrder(DemoFile demo, string folder, CancellationToken cancellation)
+    {
         // Feeds are ordered by when entries joined, so the oldest is loaded first.
         var steps = demo.Updates.Select(it => (At: it.Published, Load: (Func<Task>)(() => Load(it, folder, cancellation))))
             .Concat((demo.Consultations ?? []).Select(
@@ -42,7 +45,6 @@ internal sealed class DemoNetwork(
         }
 
         await activities.LoadComing(demo, cancellation);
-        await past;
     }
 
     private async Task Load(DemoFile.Centre centre, string folder, CancellationToken cancellation)

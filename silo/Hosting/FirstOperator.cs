@@ -15,6 +15,9 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
 {
     private static readonly KeyId First = new("key-firstoperator");
 
+    /// <summary>The key of an attempt whose outcome is unknown. The next one repeats it, so that no key is left valid that is not in the file.</summary>
+    private KeyId? _unfinished;
+
     public string File => Path.Combine(Path.GetFullPath(settings.DataFolder), DataFiles.OperatorKey);
 
     /// <summary>True after the first start has completed.</summary>
@@ -28,14 +31,15 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
             return; // the file is not written again after somebody has moved it to a safe place
         }
 
-        var isFirst = keys.All(it => it.Id != First);
-        var id = isFirst ? First : new($"key-operator{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16)}");
+        var id = _unfinished ??= keys.All(it => it.Id != First) ? First
+            : new($"key-operator{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16)}");
         Command command = new(Caller.System, $"operator-key:{id}", "");
 
         // Written first: a key that was issued but not written would be lost.
         PrivateFile.Write(File, secrets.For(id, command.Id));
         var issued = await grains.ApiKey(id).Issue(
-            command, new(isFirst ? "First operator" : "Operator, issued by a start", null, Role.Operator, null, [], null), cancellation);
+            command, new(id == First ? "First operator" : "Operator, issued by a start", null, Role.Operator, null, [], null), cancellation);
+        _unfinished = null;
         if (!issued.Succeeded)
         {
             throw new SiloRefusedException($"The operator's key could not be issued: {issued.Refusal.Detail}");

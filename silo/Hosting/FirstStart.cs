@@ -5,38 +5,47 @@ namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
 /// The steps after the silo has started. The first operator key is issued last. If the first start is interrupted before that, the next one continues
-/// loading the demo network; nobody can write without a key.
+/// loading the demo network; nobody can write without a key. Each step is safe to repeat, and to run on several silos at once.
 /// </summary>
 internal sealed class FirstStart(
-    IGrainFactory grains, FirstOperator firstOperator, DemoNetwork demo, Identities identities, RepeatedErasures erasures, SiloSettings settings)
+    IGrainFactory grains, FirstOperator firstOperator, DemoNetwork demo, DemoLock demoLock, Identities identities, RepeatedErasures erasures,
+    StartRetry retry, SiloSettings settings)
 {
     /// <summary>Delivers the outbox and missed deadlines of an earlier process.</summary>
     /// <returns>True if the demo network has to be loaded.</returns>
     public async Task<bool> Resume(CancellationToken cancellation)
     {
-        await identities.Rehash(cancellation);
-        await erasures.Record(cancellation);
-        await grains.Courier.Start(cancellation);
-        await grains.Alarm.Start(cancellation);
-        return settings.DemoFile is not null && !await firstOperator.IsIssued(cancellation);
+        await Run([identities.Rehash, erasures.Record, grains.Courier.Start, grains.Alarm.Start], cancellation);
+        return settings.DemoFile is not null && !await retry.Run(firstOperator.IsIssued, cancellation);
     }
 
     /// <summary>Loads the demo network if needed, and starts the grains that call other servers.</summary>
     public async Task<SiloStarted> Finish(bool loadDemo, CancellationToken cancellation)
     {
-        if (loadDemo)
-        {
-            await demo.Load(settings.DemoFile!, cancellation);
-        }
-
-        await firstOperator.Ensure(cancellation);
+        await (loadDemo ? LoadDemo(cancellation) : retry.Run(firstOperator.Ensure, cancellation));
 
         // Last: a start that may still be refused must not call other servers.
-        await grains.Poller.Start(cancellation);
-        await grains.Mailer.Start(cancellation);
-        await grains.HearingWatch.Start(cancellation);
-        await grains.Hub.Start(cancellation);
-        await grains.Dispatcher.Start(cancellation);
-        return new(firstOperator.File, loadDemo, settings.SignInLink ? await firstOperator.Link(cancellation) : null);
+        await Run([grains.Poller.Start, grains.Mailer.Start, grains.HearingWatch.Start, grains.Hub.Start, grains.Dispatcher.Start], cancellation);
+        return new(firstOperator.File, loadDemo, settings.SignInLink ? await retry.Run(firstOperator.Link, cancellation) : null);
+    }
+
+    /// <summary>The key is issued under the lock, because it tells the silos that have waited that nothing is left to load.</summary>
+    private async Task LoadDemo(CancellationToken cancellation)
+    {
+        await using var held = await retry.Run(demoLock.Take, cancellation);
+        if (!await retry.Run(firstOperator.IsIssued, cancellation))
+        {
+            await retry.Run(token => demo.Load(settings.DemoFile!, token), cancellation);
+        }
+
+        await retry.Run(firstOperator.Ensure, cancellation);
+    }
+
+    private async Task Run(Func<CancellationToken, Task>[] steps, CancellationToken cancellation)
+    {
+        foreach (var step in steps)
+        {
+            await retry.Run(step, cancellation);
+        }
     }
 }

@@ -1,0 +1,62 @@
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using Npgsql;
+
+namespace NetworkBackend.Silo.Demo;
+
+/// <summary>Lets one silo of a cluster load the demo network. The lock ends with its connection, so another silo continues if that one dies.</summary>
+internal sealed class DemoLock(SiloSettings settings, StorageOptions options, TimeProvider clock)
+{
+    private const long Key = PostgresDialect.ProcessLock + 100;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Waits until no other silo loads. Disposing the result releases the lock; null for a single process, which needs none.</summary>
+    /// <exception cref="Journals.StorageException">The database is unavailable.</exception>
+    public async Task<IAsyncDisposable?> Take(CancellationToken cancellation)
+    {
+        if (settings.Cluster is null)
+        {
+            return null;
+        }
+
+        var source = PostgresDialect.ToSource(PostgresDialect.LockConnection(options));
+        Held held = new(source, source.CreateConnection());
+        try
+        {
+            await Wait(held.Connection, cancellation);
+            return held;
+        }
+        catch (Exception error)
+        {
+            await held.DisposeAsync();
+            if (error is NpgsqlException or TimeoutException)
+            {
+                throw Fault.Unavailable.ToException();
+            }
+
+            throw;
+        }
+    }
+
+    private async Task Wait(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await connection.OpenAsync(cancellation);
+        await using NpgsqlCommand command = new("SELECT pg_try_advisory_lock($1)", connection);
+        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = Key });
+        while (await command.ExecuteScalarAsync(cancellation) is not true)
+        {
+            // A statement that waits for the lock would run into the time limits of the connection.
+            await Task.Delay(PollInterval, clock, cancellation);
+        }
+    }
+
+    private sealed record Held(NpgsqlDataSource Source, NpgsqlConnection Connection) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync()
+        {
+            await Connection.DisposeAsync();
+            await Source.DisposeAsync();
+        }
+    }
+}

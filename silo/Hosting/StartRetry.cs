@@ -1,0 +1,63 @@
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Journals;
+
+namespace NetworkBackend.Silo.Hosting;
+
+/// <summary>
+/// Repeats a step of the start while the cluster settles. When silos start together, calls fail for some seconds: they go to silos of before the crash that
+/// are not yet declared dead, or to grains whose place changes as others join. A single process has nobody to wait for, and repeats nothing.
+/// </summary>
+internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clock, ILogger<StartRetry> log)
+{
+    /// <summary>Counted from the first failure of a step. Then a supervisor's new start is the better attempt.</summary>
+    public static readonly TimeSpan Longest = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
+
+    /// <inheritdoc cref="Run{T}"/>
+    public Task Run(Func<CancellationToken, Task> step, CancellationToken cancellation) => Run(
+        async token =>
+        {
+            await step(token);
+            return true;
+        },
+        cancellation);
+
+    /// <param name="step">Must be safe to repeat, also if it was carried out although it failed.</param>
+    /// <param name="cancellation">Ends the attempts.</param>
+    /// <exception cref="SiloRefusedException">The step has failed for too long.</exception>
+    public async Task<T> Run<T>(Func<CancellationToken, Task<T>> step, CancellationToken cancellation)
+    {
+        for (long? firstFailure = null; ;)
+        {
+            try
+            {
+                return await step(cancellation);
+            }
+            catch (Exception error) when (settings.Cluster is not null && IsOutage(error) && !cancellation.IsCancellationRequested)
+            {
+                if (firstFailure is null)
+                {
+                    firstFailure = clock.GetTimestamp();
+                    Waits(error.GetType().Name);
+                }
+
+                if (clock.GetElapsedTime(firstFailure.Value) >= Longest)
+                {
+                    throw new SiloRefusedException(
+                        "This silo has joined the cluster, but its calls have failed for two minutes: check that it reaches the database and the other "
+                        + $"silos (--advertise, --silo-port). The last error was {error.GetType().Name}.",
+                        error);
+                }
+            }
+
+            // Nothing signals when the cluster has settled.
+            await Task.Delay(Between, clock, cancellation);
+        }
+    }
+
+    private static bool IsOutage(Exception error) => error is OrleansException or TimeoutException or StorageException or OperationCanceledException;
+
+    [LoggerMessage(LogLevel.Information, "The start waits for the cluster or the database: {Cause}")]
+    private partial void Waits(string cause);
+}
