@@ -17,6 +17,10 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
     private const int TooMany = 5;
     private static readonly TimeSpan moment = TimeSpan.FromMinutes(1);
 
+    /// <summary>If the messages to so many people fail, and none arrives between them, the cause is hardly their addresses.</summary>
+    private const int ManyRecipients = 3;
+
+    private readonly ConcurrentDictionary<string, bool> _failedSinceLastArrival = [];
     private readonly Task[] _senders = [.. Enumerable.Repeat(Task.CompletedTask, Connections)];
     private readonly ConcurrentDictionary<string, bool> _taken = [];
 
@@ -137,6 +141,7 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
 
             FailurePoint.Reach("before-mail-recorded");
             (_failures, _refusals, Trouble) = (0, 0, null);
+            _failedSinceLastArrival.Clear();
             _arrived[key] = written = now;
         }
 
@@ -176,6 +181,15 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
             case MailFault.Message when MailSchedule.AfterAttempts(mail.Attempts + 1) is { } wait:
                 await queue.TryLater(mail, now + wait, CancellationToken.None);
                 NotSent(e.Message, now + wait);
+                if (_failedSinceLastArrival.Count >= ManyRecipients - 1 && !_failedSinceLastArrival.ContainsKey(mail.Recipient))
+                {
+                    Trouble = new(Trouble?.Since ?? now, e.Message);
+                }
+                else
+                {
+                    _failedSinceLastArrival[mail.Recipient] = true;
+                }
+
                 if (++_refusals >= TooMany)
                 {
                     (_refusals, _resumes) = (0, now + moment);

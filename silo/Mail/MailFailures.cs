@@ -37,6 +37,7 @@ internal static partial class MailFailures
         SmtpCommandException { ErrorCode: SmtpErrorCode.SenderNotAccepted } sender => new(
             MailFault.Server, $"the mail server refused the sender: {(int)sender.StatusCode} {Answer(e.Message)}", e),
         ServiceNotAuthenticatedException => new(MailFault.Server, $"the mail server wants a user and password in --smtp: {Answer(e.Message)}", e),
+        SmtpCommandException command when IsOfSender(command) => new(MailFault.Server, $"the mail server refused the sender ({Codes(command)})", e),
         SmtpCommandException command => new(
             IsFinal(command) ? MailFault.Refused : MailFault.Message,
             $"the mail server refused the {(IsOfRecipient(e) ? "recipient's address" : "message")} ({Codes(command)})", e),
@@ -49,14 +50,18 @@ internal static partial class MailFailures
         e is SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted, StatusCode: not SmtpStatusCode.ServiceNotAvailable };
 
     /// <summary>
-    /// True if another attempt is pointless. RFC 3463 has codes for what people change: the state of the mail server (5.3), congestion and quotas (5.4.5), and
-    /// its rules (5.7), such as a missing permission to send to other domains.
+    /// True if the answer says that the recipient does not exist, has moved or is disabled (RFC 3463, RFC 7505). Any other can come from a wrong setting, which
+    /// the operator can correct, and many servers give no such code at all.
     /// </summary>
-    private static bool IsFinal(SmtpCommandException e) => (int)e.StatusCode >= 500 && Enhanced().Match(e.Message) is var code
-        && (code.Groups["subject"].Value, code.Groups["detail"].Value) is not (("3", _) or ("4", "5") or ("7", _));
+    private static bool IsFinal(SmtpCommandException e) => Code(e) is "5.1.1" or "5.1.2" or "5.1.3" or "5.1.4" or "5.1.6" or "5.1.10" or "5.2.1";
+
+    /// <summary>Many servers check the sender only when they have the recipient, or the whole message. The last two codes are Microsoft's.</summary>
+    private static bool IsOfSender(SmtpCommandException e) => Code(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
+
+    private static string Code(SmtpCommandException e) => Enhanced().Match(e.Message).Value.Trim();
 
     private static string Codes(SmtpCommandException e) =>
-        string.Create(CultureInfo.InvariantCulture, $"{(int)e.StatusCode} {Enhanced().Match(e.Message).Value}").TrimEnd();
+        string.Create(CultureInfo.InvariantCulture, $"{(int)e.StatusCode} {Code(e)}").TrimEnd();
 
     /// <summary>An answer in one line, without e-mail addresses.</summary>
     private static string Answer(string text)
@@ -65,7 +70,7 @@ internal static partial class MailFailures
         return new([.. line.Where(it => !char.IsControl(it)).Take(Longest)]);
     }
 
-    [GeneratedRegex(@"^\s*[45]\.(?<subject>\d{1,3})\.(?<detail>\d{1,3})\b")]
+    [GeneratedRegex(@"^\s*[45]\.\d{1,3}\.\d{1,3}\b")]
     private static partial Regex Enhanced();
 
     [GeneratedRegex(@"[^\s<>]+@[^\s<>]+")]

@@ -101,6 +101,29 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
+    public async Task shows_trouble_when_three_people_get_nothing_and_sends_theirs_later(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await Begin(database);
+        string[] all = [.. Enumerable.Range(0, 3).Select(i => $"guest{i}@example.org")];
+        foreach (var address in all)
+        {
+            Assert.Null(await silo.Grains.Mailer.Trouble(none));
+            post.Refused[address] = MailFault.Message;
+            await SignUp(silo, address);
+            await Round(silo);
+        }
+
+        Assert.NotNull(await silo.Grains.Mailer.Trouble(none));
+
+        post.Refused.Clear();
+        clock.Now += TimeSpan.FromMinutes(6);
+        await Round(silo);
+        Assert.Equal(all, post.Sent.Select(it => it.Address).Order(StringComparer.Ordinal));
+        Assert.Null(await silo.Grains.Mailer.Trouble(none));
+    }
+
+    [Theory, OnDatabases]
     public async Task says_the_latest_once_and_nothing_that_no_longer_holds(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
