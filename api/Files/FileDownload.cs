@@ -34,6 +34,13 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             response.Headers["X-Robots-Tag"] = "noindex";
         }
 
+        // Android continues a download with If-Match instead of If-Range.
+        if (request.IfMatch.Count > 0 && tag.Named(request.IfMatch) is null)
+        {
+            await FileProblems.Changed.ExecuteAsync(http);
+            return;
+        }
+
         if (tag.Named(request.IfNoneMatch) is not null)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
@@ -71,7 +78,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     private (long From, long To) Limits(RangeItemHeaderValue range) => range switch
     {
         { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),
-        { From: { } first, To: { } last } => (first, Math.Min(file.Length, last + 1)),
+        { From: { } first, To: { } last } => (first, Math.Min(file.Length - 1, last) + 1),
         _ => (range.From ?? 0, file.Length),
     };
 

@@ -22,6 +22,9 @@ internal static class FileProblems
     public static Problem Range { get; } = new(
         416, "file.range", "The file ends before the part in `Range`. `Content-Range` has its size. Leave `Range` out for the whole file.");
 
+    public static Problem Changed { get; } = new(
+        412, "file.changed", "The file has another version than the one in `If-Match`. Download it again from the beginning.");
+
     public static Problem Of(FileFault fault) => fault switch
     {
         FileFault.Empty => Empty,

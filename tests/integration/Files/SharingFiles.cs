@@ -110,6 +110,9 @@ public class SharingFiles(RunningGateway gateway)
         Assert.Equal($"bytes 262000-524999/{long_.Length}", part.Header("Content-Range"));
         Assert.Equal(long_[^10..], (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=-10"))).IsStatus(206).Body);
         (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes={long_.Length}-"))).IsStatus(416);
+        Assert.Equal(long_, (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes=0-{long.MaxValue}"))).IsStatus(206).Body);
+        (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", whole.Tag!))).IsStatus(206);
+        (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", "\"of-an-earlier-version\""))).IsStatus(412);
         (await gateway.Public.Get(file.Text("url"), ("If-None-Match", whole.Tag!))).IsStatus(304);
         Assert.Contains("sandbox", whole.Header("Content-Security-Policy"), StringComparison.Ordinal);
         Assert.Equal("nosniff", whole.Header("X-Content-Type-Options"));
