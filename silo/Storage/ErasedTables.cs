@@ -11,7 +11,7 @@ namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
 /// PostgreSQL keeps erased rows in its files until they are written anew with <c>VACUUM (FULL)</c>, which locks a table. This does it in the night after an
-/// erasure, and gives up on a table that takes too long. It also runs in the night after each start, in case a crash prevented it.
+/// erasure, once no older transaction needs the rows, and each night until all tables are done. It also runs after each start, in case a crash prevented it.
 /// </summary>
 internal sealed partial class ErasedTables(StorageStart start, IDatabase database, TimeProvider clock, ILogger<ErasedTables> log) : BackgroundService
 {
@@ -21,7 +21,11 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
 
     /// <summary>How long requests may wait for a table, in seconds. Less than they wait for a lock.</summary>
     private const int Longest = 10;
-    private volatile bool isDue = true;
+    private volatile bool isErased = true;
+
+    /// <summary>The id of a transaction that began after all erasures whose rows may still be in the files; null if there are none.</summary>
+    private string? afterErasures;
+    private DateOnly? failedOn;
 
     /// <summary>All tables that can hold names, texts that people wrote, or digests of them, as far as they can be erased.</summary>
     public static ImmutableArray<string> All { get; } =
@@ -31,7 +35,44 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     ];
 
     /// <summary>Called after something was erased.</summary>
-    public void Due() => isDue = true;
+    public void Due() => isErased = true;
+
+    /// <summary>Writes the tables anew if that is due, and possible now. One call at a time.</summary>
+    /// <param name="now">The time, which decides whether it is night.</param>
+    /// <param name="cancellation">Interrupts it.</param>
+    /// <returns>False if erased rows may still be in the files.</returns>
+    public async Task<bool> RunIfDue(DateTimeOffset now, CancellationToken cancellation)
+    {
+        try
+        {
+            if (isErased)
+            {
+                // Before the query: something can be erased meanwhile.
+                isErased = false;
+                afterErasures = (await database.Read(
+                    Statement.Of($"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id"), row => row.Text("id"), cancellation))[0];
+            }
+
+            if (afterErasures is null || !Oslo.TimeOf(now).IsBetween(night.From, night.To) || failedOn == Oslo.DayOf(now))
+            {
+                return afterErasures is null;
+            }
+
+            if (await HasOlderTransaction(afterErasures, cancellation))
+            {
+                StillNeeded();
+                return false;
+            }
+        }
+        catch (StorageException)
+        {
+            isErased = true;
+            return false;
+        }
+
+        (afterErasures, failedOn) = await Rewrite(cancellation) ? (null, null) : (afterErasures, (DateOnly?)Oslo.DayOf(now));
+        return afterErasures is null;
+    }
 
     /// <summary>Writes the tables anew. Does nothing on SQLite.</summary>
     /// <returns>False if one of them could not be.</returns>
@@ -57,29 +98,22 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
         using PeriodicTimer timer = new(between, clock);
         while (database.Pool is not null && await timer.WaitForNextTickAsync(stoppingToken))
         {
-            if (isDue && Oslo.TimeOf(clock.GetUtcNow()).IsBetween(night.From, night.To) && !await IsRead(stoppingToken))
-            {
-                // Before the work: something can be erased meanwhile.
-                isDue = false;
-                await Rewrite(stoppingToken);
-            }
+            await RunIfDue(clock.GetUtcNow(), stoppingToken);
         }
     }
 
-    /// <summary>True while a long query, such as a backup, may still need erased rows: PostgreSQL would copy them to the new files.</summary>
-    private async Task<bool> IsRead(CancellationToken cancellation)
-    {
-        try
-        {
-            return !(await database.Read(
-                Statement.Of($"SELECT 1 AS one FROM pg_stat_activity WHERE backend_xmin IS NOT NULL AND xact_start < now() - interval '5 seconds' LIMIT 1"),
-                row => row.Long("one"), cancellation)).IsEmpty;
-        }
-        catch (StorageException)
-        {
-            return true;
-        }
-    }
+    /// <summary>
+    /// True while a transaction or a standby may still need erased rows: PostgreSQL would copy them to the new files. It compares transaction ids, because an
+    /// ordinary role does not see when those of other roles began.
+    /// </summary>
+    private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation) => !(await database.Read(
+        Statement.Of($"""
+            SELECT 1 AS one FROM (
+              SELECT backend_xmin AS oldest FROM pg_stat_activity WHERE datname = current_database() OR datname IS NULL
+              UNION ALL SELECT xmin FROM pg_replication_slots) AS readers
+            WHERE oldest IS NOT NULL AND age(oldest) > age({than}::xid8::xid) LIMIT 1
+            """),
+        row => row.Long("one"), cancellation)).IsEmpty;
 
     private async Task<bool> Rewrite(DbDataSource pool, string table, CancellationToken cancellation)
     {
@@ -115,4 +149,8 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     [LoggerMessage(LogLevel.Warning,
         "Erased rows are still in the files of the table {Table}, because writing it anew takes too long. Run VACUUM (FULL) {Table} at a quiet time")]
     private partial void NotRewritten(Exception error, string table);
+
+    [LoggerMessage(LogLevel.Warning,
+        "Erased rows are still in the files, because an older transaction or a standby may need them. If this lasts, look at backend_xmin in pg_stat_activity")]
+    private partial void StillNeeded();
 }

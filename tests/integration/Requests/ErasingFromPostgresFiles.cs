@@ -4,6 +4,7 @@ using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
+using Npgsql;
 using static NetworkBackend.Tests.Requests.ErasedStory;
 
 namespace NetworkBackend.Tests.Requests;
@@ -35,6 +36,30 @@ public class ErasingFromPostgresFiles
 
         await Databases.Administer(database.Options.Database!, "ANALYZE; CHECKPOINT");
         Assert.Empty(await Found(silo));
+    }
+
+    [PostgresFact]
+    public async Task stays_due_until_an_older_transaction_of_another_role_has_ended()
+    {
+        DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));
+        await using var database = await Databases.Empty(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database.Options with { Database = await OrdinaryRole.Own(database.Options.Database!) });
+        var tables = storage.Get<ErasedTables>();
+        await storage.Run("INSERT INTO person (id, name) VALUES ('per-1', 'Navn')");
+        await using (NpgsqlConnection report = new(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()))
+        {
+            await report.OpenAsync();
+            await using NpgsqlCommand begin = new("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1", report);
+            await begin.ExecuteNonQueryAsync();
+            await storage.Run("UPDATE person SET name = NULL");
+            tables.Due();
+
+            Assert.False(await tables.RunIfDue(night, default));
+        }
+
+        Assert.False(await tables.RunIfDue(night.AddHours(12), default));
+        await Waiting.Until(() => tables.RunIfDue(night.AddDays(1), default));
+        Assert.True(await tables.RunIfDue(night.AddHours(36), default));
     }
 
     /// <summary>The names that stand in the files of the database, also as the words of the search index.</summary>
