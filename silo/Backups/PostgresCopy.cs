@@ -67,11 +67,16 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database.",
             cancellation);
         var programs = await Programs(database, cancellation);
-        await DemandReadable(programs, Path.Combine(backup, BackupFiles.Postgres));
+        var (own, others) = ArchiveContents.Divide(await Contents(programs, Path.Combine(backup, BackupFiles.Postgres)));
         await database.Run($"CREATE TABLE IF NOT EXISTS {StartObstacle.Restoring} (one integer)");
+        using TemporaryFile list = new(own);
         await programs.Run("pg_restore",
             ["--no-password", "--single-transaction", "--exit-on-error", "--no-owner", "--no-privileges", $"--dbname={PostgresEmpty.Name(options)}",
-            Path.Combine(backup, BackupFiles.Postgres)]);
+            $"--use-list={list.Path}", Path.Combine(backup, BackupFiles.Postgres)]);
+        if (others.Length > 0)
+        {
+            say($"The server does not need these parts of the backup, and has left them out: {string.Join(", ", others)}.");
+        }
 
         await PostgresFiles.Load(database.Source, Path.Combine(backup, BackupFiles.PostgresFiles), cancellation);
 
@@ -99,12 +104,12 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         }
     }
 
-    /// <summary>Checks, before anything is changed, that this pg_restore can read the archive: it cannot read archives of a newer pg_dump.</summary>
-    private static async Task DemandReadable(PostgresPrograms programs, string archive)
+    /// <summary>Lists the archive, before anything is changed: pg_restore cannot read archives of a newer pg_dump.</summary>
+    private static async Task<string> Contents(PostgresPrograms programs, string archive)
     {
         try
         {
-            await programs.Run("pg_restore", ["--list", archive]);
+            return await programs.Run("pg_restore", ["--list", archive]);
         }
         catch (StartRefusedException error) when (error.Message.Contains("unsupported version", StringComparison.Ordinal))
         {
@@ -129,5 +134,14 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             throw new StartRefusedException(
                 $"The event log in the backup is not intact, so no server can start on it: drop the database {PostgresEmpty.Name(options)}, and restore another backup.");
         }
+    }
+
+    private sealed class TemporaryFile : IDisposable
+    {
+        public TemporaryFile(string[] lines) => File.WriteAllLines(Path, lines);
+
+        public string Path { get; } = System.IO.Path.GetTempFileName();
+
+        public void Dispose() => File.Delete(Path);
     }
 }

@@ -29,7 +29,8 @@ internal sealed partial class PostgresPrograms
             ("PGPORT", string.Join(',', places.Select(place => place.Port.ToString(CultureInfo.InvariantCulture)))),
             ("PGTARGETSESSIONATTRS", places.Length > 1 ? "primary" : null), ("PGDATABASE", it.Database ?? it.Username),
             ("PGUSER", it.Username), ("PGPASSWORD", it.Password), ("PGPASSFILE", it.Passfile), ("PGSSLMODE", Mode(it.SslMode)),
-            ("PGSSLROOTCERT", it.RootCertificate), ("PGSSLCERT", it.SslCertificate), ("PGSSLKEY", it.SslKey), ("PGOPTIONS", it.Options),
+            ("PGSSLROOTCERT", it.RootCertificate ?? Authorities(it.SslMode)),
+            ("PGSSLCERT", it.SslCertificate), ("PGSSLKEY", it.SslKey), ("PGOPTIONS", it.Options),
         ];
     }
 
@@ -101,6 +102,23 @@ internal sealed partial class PostgresPrograms
         .. Directory.Exists("/usr/lib/postgresql")
             ? Directory.GetDirectories("/usr/lib/postgresql").Order(StringComparer.Ordinal).Reverse().Select(it => Path.Combine(it, "bin")) : [],
     ];
+
+    /// <summary>
+    /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is named, and PostgreSQL's programs do not.
+    /// </summary>
+    private static string? Authorities(SslMode mode)
+    {
+        string?[] files =
+        [
+            Environment.GetEnvironmentVariable("PGSSLROOTCERT"),
+            Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql", "root.crt"),
+            Environment.GetEnvironmentVariable("SSL_CERT_FILE"),
+            "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem",
+        ];
+
+        // With any file, the mode "require" would begin to verify, too.
+        return mode is SslMode.VerifyCA or SslMode.VerifyFull ? files.FirstOrDefault(File.Exists) : null;
+    }
 
     private static string Mode(SslMode mode) => mode switch
     {

@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Backups;
 
 /// <summary>
-/// Several versions of PostgreSQL's client programs are installed, as on a machine that was upgraded. These say their version and nothing else.
+/// Several versions of PostgreSQL's client programs are installed, as on a machine that was upgraded. These only say their version, and whom they trust.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class ChoosingPostgresPrograms : IDisposable
@@ -44,13 +44,24 @@ public sealed class ChoosingPostgresPrograms : IDisposable
         Assert.Contains("pg_dump and pg_restore are missing", refused.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("SSL Mode=VerifyFull", "trusts /.+")]
+    [InlineData("SSL Mode=VerifyCA;Root Certificate=/own.crt", "trusts /own.crt")]
+    [InlineData("SSL Mode=Require", "trusts nobody")]
+    public async Task gives_them_the_authorities_that_the_server_trusts(string settings, string trusted)
+    {
+        var found = await PostgresPrograms.Find($"{Connection};{settings}", 16, [Install("same", 16)]);
+
+        Assert.Matches(trusted, await found.Run("pg_dump", []));
+    }
+
     private string Install(string name, int dump, int? restore = null)
     {
         var there = Directory.CreateDirectory(Path.Combine(folder, name)).FullName;
         foreach (var (program, version) in new[] { ("pg_dump", dump), ("pg_restore", restore ?? dump) })
         {
             var file = Path.Combine(there, program);
-            File.WriteAllText(file, $"#!/bin/sh\necho '{program} (PostgreSQL) {version}.2 in {name}'\n");
+            File.WriteAllText(file, $"#!/bin/sh\necho '{program} (PostgreSQL) {version}.2 in {name}' trusts ${{PGSSLROOTCERT:-nobody}}\n");
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 

@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Silo.Backups;
+
+/// <summary>
+/// Chooses what to restore of an archive of <c>pg_dump</c>. It has the whole database, also what an administrator or a provider has added, such as extensions.
+/// The server needs none of that, and its role may not create it.
+/// </summary>
+internal static partial class ArchiveContents
+{
+    /// <summary>Divides the lines of <c>pg_restore --list</c> into the server's own objects, for <c>--use-list</c>, and descriptions of the others.</summary>
+    public static (string[] Own, string[] Others) Divide(string list)
+    {
+        var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(it => !it.StartsWith(';')).ToArray();
+        Entry[] entries = [.. lines.Select(Entry.Of)];
+        if (entries.FirstOrDefault(it => it is { Kind: "TABLE", Name: "journal_head" })?.Schema is not { } schema)
+        {
+            return (lines, []); // the name of the schema has spaces, or only capital letters
+        }
+
+        // An extension's tables are made by the extension, and only their rows are in the archive.
+        var created = entries.Where(it => it.Kind is "TABLE" or "SEQUENCE" && it.Schema == schema).Select(it => it.Name).ToHashSet(StringComparer.Ordinal);
+        var isOwn = entries.ToLookup(it => it.Kind switch
+        {
+            "SCHEMA" => it.Name == schema,
+            "TABLE DATA" or "SEQUENCE SET" => it.Schema == schema && created.Contains(it.Name),
+            _ => it.Schema == schema && !it.Kind.StartsWith("PUBLICATION", StringComparison.Ordinal),
+        });
+        return (
+            [.. isOwn[true].Select(it => it.Line)],
+            [.. isOwn[false].Where(it => it.Kind is "EXTENSION" or "SCHEMA" or "PUBLICATION" or "EVENT TRIGGER").Select(it => $"{it.Kind} {it.Name}")]);
+    }
+
+    [GeneratedRegex(@"^\d+; \d+ \d+ (?<kind>[A-Z]+( [A-Z]+)*) (?<schema>\S+) (?<name>\S+)")]
+    private static partial Regex Fields();
+
+    /// <param name="Line">As it was listed.</param>
+    /// <param name="Kind">Such as <c>TABLE DATA</c>.</param>
+    /// <param name="Schema">A hyphen for an object of the whole database.</param>
+    /// <param name="Name">The first word of its name.</param>
+    private sealed record Entry(string Line, string Kind, string Schema, string Name)
+    {
+        public static Entry Of(string line)
+        {
+            var fields = Fields().Match(line).Groups;
+            return new(line, fields["kind"].Value, fields["schema"].Value, fields["name"].Value);
+        }
+    }
+}

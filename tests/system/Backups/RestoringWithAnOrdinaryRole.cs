@@ -1,0 +1,33 @@
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Backups;
+
+[Collection(Server.Scripts)]
+public class RestoringWithAnOrdinaryRole
+{
+    [PostgresFact]
+    [Trait("Size", "long")]
+    public async Task leaves_out_what_an_administrator_has_added()
+    {
+        await using var home = await Installation.Empty(DatabaseKind.Postgres);
+        await using var other = await Installation.Empty(DatabaseKind.Postgres);
+        Installation from = new(home.Kind, home.Folder, await OrdinaryRole.Own(home.Connection!));
+        Installation to = new(other.Kind, other.Folder, await OrdinaryRole.Own(other.Connection!));
+        await using (var server = await from.Start())
+        {
+            (await Story.PutCentre(server.Operator, "kbt")).EnsureSuccessStatusCode();
+        }
+
+        await Databases.Administer(home.Connection!, "CREATE EXTENSION pg_stat_statements; CREATE PUBLICATION reports FOR TABLE centre_row");
+        var backup = Path.Combine(Databases.Folder(), "backup");
+        Assert.Equal(0, (await from.Ask("--backup-to", backup, "--with-secrets")).Code);
+
+        var (code, said) = await to.Ask("--restore-from", backup);
+
+        Assert.True(code == 0, said);
+        Assert.Contains("left them out: EXTENSION pg_stat_statements, PUBLICATION reports.", said, StringComparison.Ordinal);
+        await using var restored = await to.Start();
+        (await restored.Client.GetAsync("/v1/centres/kbt")).EnsureSuccessStatusCode();
+    }
+}
