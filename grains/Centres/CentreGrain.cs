@@ -78,11 +78,8 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
 }
 
 [GrainType("centre-queries"), StatelessWorker, Reentrant]
-internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : Grain, ICentreQueries
+internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existing, TimeProvider clock) : Grain, ICentreQueries
 {
-    /// <summary>Centres that are known to exist. Centres are never deleted, so calls that interleave can only add to it.</summary>
-    private readonly HashSet<OrganisationId> there = [];
-
     public static CentreView View(OrganisationId id, long version, Centre centre, TimeProvider clock) =>
         new(id, version, centre.Profile!, centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last, centre.Closing);
 
@@ -108,16 +105,8 @@ internal sealed class CentreQueries(IReadModel readModel, TimeProvider clock) : 
         """,
         row => row.Text("id"), cancellation)).Length > 0;
 
-    public async Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
-    {
-        if (!there.IsSupersetOf(ids))
-        {
-            var query = Statements.In("SELECT id FROM centre_row WHERE id IN", ids.Select(it => it.Value));
-            there.UnionWith(await readModel.Query(query, row => new OrganisationId(row.Text("id")), cancellation));
-        }
-
-        return [.. ids.Where(it => !there.Contains(it))];
-    }
+    public Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation) =>
+        existing.Missing(ids, cancellation);
 
     public Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation) => readModel.Query(
         Statements.In("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)), row => new OrganisationId(row.Text("id")),
