@@ -39,7 +39,7 @@ public sealed class RandomPins
     {
         HandClock clock = new(noon);
         FeedEntries entries = new(storage.Rows);
-        FeedNewest newest = new(entries, TimeProvider.System);
+        FeedNewest newest = new(entries, TestClock.Provider);
         Story story = new(storage, new(entries, storage.Events, clock), clock, random);
         Model model = new();
         for (var step = 0; step < Steps; step++)
@@ -57,7 +57,7 @@ public sealed class RandomPins
             model.IsShownAs(shown.Entries, shown.Pinned);
             if (step % 25 == 0)
             {
-                var anew = await new FeedNewest(entries, TimeProvider.System).Get(feed, none);
+                var anew = await new FeedNewest(entries, TestClock.Provider).Get(feed, none);
                 model.IsShownAs(anew.Entries, anew.Pinned);
             }
         }

@@ -24,10 +24,9 @@ public class StatelessWorkers
         where !IsReentrant(worker) && FieldsOf(worker).Any(it => it.FieldType == typeof(IEventStore))
         select worker.Name);
 
-    /// <summary>Name a field here only if calls that interleave cannot harm it, and say why in its comment.</summary>
+    /// <summary>Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a singleton.</summary>
     [Fact]
-    public void that_are_reentrant_have_no_state() => Assert.Equal(
-        ["CentreQueries.there"],
+    public void that_are_reentrant_have_no_state() => Assert.Empty(
         from worker in all
         where IsReentrant(worker)
         from field in FieldsOf(worker)

@@ -135,7 +135,7 @@ public class FollowingAFeed
             woken.SetResult();
         }
 
-        public Task<long> Hear(CancellationToken cancellation) => throw new NotSupportedException();
+        public Task<long> Hear(long position, CancellationToken cancellation) => throw new NotSupportedException();
 
         public Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation) => throw new NotSupportedException();
 
