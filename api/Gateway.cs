@@ -17,6 +17,7 @@ using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Push;
 using NetworkBackend.Api.Site;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Webhooks;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
@@ -35,7 +36,7 @@ internal static class Gateway
     {
         if (whole)
         {
-            services.AddHostedService<FeedDistributor>();
+            services.AddHostedService<FeedDistributor>().AddHostedService<DoorCopyService>();
         }
 
         services.AddSingleton(options);
@@ -91,6 +92,7 @@ internal static class Gateway
         app.UseRouting();
         app.UseMiddleware<PathCaseMiddleware>();
         app.UseMiddleware<DeprecationMiddleware>();
+        app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<DeskSessionMiddleware>();
         app.UseMiddleware<AdmissionMiddleware>();
         app.UseMiddleware<OldSiteMiddleware>();

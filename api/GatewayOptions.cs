@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Api.Http.Auth.Tokens;
 using NetworkBackend.Api.Http.Limits;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Start.Options;
 
 namespace NetworkBackend.Api;
@@ -59,6 +60,9 @@ internal sealed record GatewayOptions
 
     /// <summary>Time limits for slow clients. Not an option, because a longer wait would help nobody.</summary>
     internal ClientTimeouts Timeouts { get; init; } = new();
+
+    /// <summary>When the pages with doors come from the gateway's copy.</summary>
+    internal OutageLimits Outages { get; init; } = OutageLimits.OfProcess();
 
     /// <summary>A file with the issuers whose tokens are accepted besides API keys, e.g. Maskinporten. docs/api.md describes it. Default: none.</summary>
     public string? Issuers { get; init; }

@@ -22,12 +22,18 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     /// <returns>The page, a redirect, or the reason why there is none.</returns>
     public async Task<Outcome<SitePage>> Page(string path, PageQuery query, string host, DateTimeOffset now, CancellationToken cancellation)
     {
-        var words = path == SiteWords.Nynorsk.Prefix || path.StartsWith($"{SiteWords.Nynorsk.Prefix}/", StringComparison.Ordinal) ? SiteWords.Nynorsk
-            : SiteWords.Bokmal;
-        var here = path[words.Prefix.Length..] is { Length: > 0 } rest ? rest : "/";
+        var (words, here) = Split(path);
         var at = await directory.WithNames(new(words, host, here, now) { Chosen = query.Chosen }, cancellation);
         var parts = here[1..].Split('/');
         return sections.Select(it => it.Page(parts, at, query, cancellation)).FirstOrDefault(it => it is not null) is { } page ? await page
             : SiteRefusals.NoSuchPage;
+    }
+
+    /// <summary>The language that a path selects, and the path without its prefix.</summary>
+    public static (SiteWords Words, string Path) Split(string path)
+    {
+        var words = path == SiteWords.Nynorsk.Prefix || path.StartsWith($"{SiteWords.Nynorsk.Prefix}/", StringComparison.Ordinal) ? SiteWords.Nynorsk
+            : SiteWords.Bokmal;
+        return (words, path[words.Prefix.Length..] is { Length: > 0 } rest ? rest : "/");
     }
 }

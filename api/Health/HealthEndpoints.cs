@@ -1,11 +1,16 @@
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Site.Outages;
 
 namespace NetworkBackend.Api.Health;
 
 internal static class HealthEndpoints
 {
+    private const string Allow = "allow";
+    private const string Degraded = "degraded";
+
     public static ApiChapter Chapter { get; } = new("Health", "Health checks, for monitoring and load balancers.");
 
     /// <param name="routes">The application's routes.</param>
@@ -15,34 +20,48 @@ internal static class HealthEndpoints
         var group = routes.MapGroup("/health").WithMetadata(new Unlimited()).Under(Chapter);
         Describe(group.MapMethods("/live", Endpoints.Read, () => Status("live")), "getLive", "Checks that the process is running.");
 
-        // A gateway is ready when a silo responds, even without a database. Otherwise all gateways would be taken out of service at once, although they can
-        // serve cached pages.
         var ready = connects ? group.MapMethods("/ready", Endpoints.Read, ReadyToPass) : group.MapMethods("/ready", Endpoints.Read, ReadyToServe);
+        ready.Add(it => it.TakesWord(
+            Allow, "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.", [Degraded]));
         Describe(ready, "getReady", "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down.");
     }
 
-    private static Task<IResult> ReadyToPass(IGrainFactory grains, Readiness readiness, TimeProvider clock, HttpContext http) =>
-        Ready(readiness, clock, http, grains.Installation.Present);
+    /// <summary>
+    /// A gateway is ready when a silo responds, even without a database, or when it has a copy of the doors. Otherwise all gateways would be taken out of
+    /// service at once, although they can say where to go.
+    /// </summary>
+    private static Task<IResult> ReadyToPass(IGrainFactory grains, Readiness readiness, DoorCopyKeeper doors, OutageProbe probe, HttpContext http) =>
+        Ready(readiness, http, grains.Installation.Present, doors.Copy is null ? null : probe);
 
-    private static Task<IResult> ReadyToServe(IGrainFactory grains, Readiness readiness, TimeProvider clock, HttpContext http) =>
-        Ready(readiness, clock, http, grains.Installation.Epoch);
+    /// <summary>With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are told "degraded".</summary>
+    private static Task<IResult> ReadyToServe(IGrainFactory grains, Readiness readiness, DoorCopyKeeper doors, OutageProbe probe, HttpContext http) =>
+        Ready(readiness, http, grains.Installation.Epoch, doors.Copy is null || http.Request.Query[Allow] != Degraded ? null : probe);
 
     /// <summary>Ready means that a grain responds, and that the process is not about to stop.</summary>
-    private static async Task<IResult> Ready(Readiness readiness, TimeProvider clock, HttpContext http, Func<CancellationToken, Task> ask)
+    /// <param name="readiness">The state of the process.</param>
+    /// <param name="http">The request.</param>
+    /// <param name="ask">Calls the grain.</param>
+    /// <param name="probe">Says whether the site shows its copy of the doors; null if that does not count as ready.</param>
+    private static async Task<IResult> Ready(Readiness readiness, HttpContext http, Func<CancellationToken, Task> ask, OutageProbe? probe)
     {
         if (readiness.IsLeaving || readiness.IsBeingFilled)
         {
             return GatewayProblems.Unavailable;
         }
 
+        if (probe is { IsOutage: true })
+        {
+            return Status(Degraded);
+        }
+
         try
         {
-            await readiness.Ask(ask).WaitAsync(Readiness.Timeout, clock, http.RequestAborted);
+            await readiness.Ask(ask).WaitAsync(http.RequestAborted);
             return Status("ready");
         }
         catch (Exception failure) when (ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
         {
-            return GatewayProblems.Unavailable;
+            return probe is null ? GatewayProblems.Unavailable : Status(Degraded);
         }
     }
 
@@ -54,5 +73,5 @@ internal static class HealthEndpoints
 }
 
 /// <summary>The state of an instance.</summary>
-/// <param name="Status"><c>live</c> or <c>ready</c>.</param>
+/// <param name="Status"><c>live</c>; <c>ready</c>; or <c>degraded</c> while it reaches no data, and shows the centres' doors from its copy.</param>
 internal sealed record HealthResponse(string Status);

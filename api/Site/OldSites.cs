@@ -41,7 +41,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>The page of the centre whose earlier site had this host; null if the host had none.</summary>
-    public Task<string?> FindFront(HttpContext http) => grains.PageQueries.MovedTo("?", http.Request.Host.Host, isOnlyOfHost: true, http.RequestAborted);
+    public Task<string?> FindFront(string host, CancellationToken cancellation) => grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
     internal static string? AddressOf(IQueryCollection query) =>

@@ -6,12 +6,13 @@ using Microsoft.Extensions.Primitives;
 using NetworkBackend.Api.Feeds.Syndication;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Api.Site;
 
@@ -19,7 +20,8 @@ namespace NetworkBackend.Api.Site;
 /// Serves the public site. A page is rendered once and cached until public data changes, but for at most a minute, because it contains dates, and never longer
 /// than the page itself says: what is open now is not when the door has closed. Pages do not depend on the reader. Thread-safe.
 /// </summary>
-internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version, FeedDocumentLimiter room, RateLimits limits, TimeProvider clock)
+internal sealed class SitePages(
+    Web.Site site, OldSites old, SiteVersion version, FeedDocumentLimiter room, RateLimits limits, OutagePages outages, TimeProvider clock)
     : IPageCache, IDisposable, ISingleton
 {
     private const long MostBytes = 64_000_000;
@@ -40,7 +42,7 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
         var request = http.Request;
         if (hot.IsEmpty || !(HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) || request.Headers.Authorization.Count > 0
             || !hot.TryGetValue(http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget, out var page)
-            || page.Host != HostOf(request) || !IsFresh(page, version.Known))
+            || page.Host != PageAddress.HostOf(request) || !IsFresh(page, version.Known))
         {
             return null;
         }
@@ -53,52 +55,16 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
     /// <param name="path">The main path of the page, if the request uses another one.</param>
     public async Task Show(HttpContext http, string? path = null)
     {
-        var request = http.Request;
-        var query = PageQuery.From(name => request.Query[name] is [{ } value, ..] ? value : null);
-        var key = (HostOf(request), path ?? request.Path.Value!, query);
-        var state = await version.Now(http.RequestAborted);
-        if (Find(key, state) is not { } page)
+        Visit visit = new(PageAddress.Of(http.Request, path), http.Request.Host.Host, RateLimits.Of(http, http.Caller()), http.Features.Get<RequestSlot>());
+        if (outages.CopyFor(http.Request) is not { } copy)
         {
-            using var turn = await room.Enter(http);
-            if (turn is null)
-            {
-                await GatewayProblems.Overloaded.ExecuteAsync(http);
-                return;
-            }
-
-            // Another request may have rendered it meanwhile.
-            if ((page = Find(key, state)) is null)
-            {
-                if (key.Item2 == "/" && await old.FindFront(http) is { } centre)
-                {
-                    await new RedirectResult(centre).ExecuteAsync(http);
-                    return;
-                }
-
-                var (now, started) = (clock.GetUtcNow(), clock.GetTimestamp());
-                var answer = await site.Page(key.Item2, query, key.Item1, now, http.RequestAborted);
-                if (!answer.Succeeded)
-                {
-                    // An earlier site can have had a page there, such as /nyheter/{title}.
-                    var moved = answer.Refusal.Kind == RefusalKind.NotFound ? await old.Find(http, isOnlyOfHost: false) : null;
-                    await (moved is null ? answer.Refusal.ToProblem() : (IResult)new RedirectResult(moved, IsPermanent: true)).ExecuteAsync(http);
-                    return;
-                }
-
-                if (answer.Value.MovedTo is { } there)
-                {
-                    await new RedirectResult(there).ExecuteAsync(http);
-                    return;
-                }
-
-                var content = Encoding.UTF8.GetBytes(answer.Value.Content!);
-                page = new(new(content, answer.Value.MediaType, EntityTag.Of(content)), state, started, Lasts(answer.Value.RightUntil - now), key.Item1);
-                made.Set(key, page, new MemoryCacheEntryOptions { Size = content.Length, AbsoluteExpirationRelativeToNow = longest });
-            }
+            await (await Answer(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
+            return;
         }
 
-        Remember(http, page);
-        await Serve(http, page);
+        // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always late would never be shown.
+        var real = await outages.Await(http, copy, waiting => Answer(visit, waiting, CancellationToken.None));
+        await (real?.ExecuteAsync(http) ?? outages.Serve(http, copy));
     }
 
     /// <summary>Answers with the page at its main path, whatever the URL of the request. The page names that path as its canonical one.</summary>
@@ -112,8 +78,50 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
         return page.Representation.Serve(http, cacheControl);
     }
 
-    private MadePage? Find((string, string, PageQuery) key, PublicState state) =>
-        made.TryGetValue(key, out MadePage? page) && IsFresh(page!, state) ? page : null;
+    /// <summary>Finds or renders a page. It can outlast its request, so it has no access to it.</summary>
+    private async Task<IResult> Answer(Visit visit, CancellationToken waiting, CancellationToken rendering)
+    {
+        var state = await version.Now(waiting);
+        if (Find(visit.Address, state) is { } cached)
+        {
+            return cached;
+        }
+
+        visit.Slot?.Leave();
+        using var turn = await room.Enter(visit.Client, waiting);
+
+        // Another request may have rendered it meanwhile.
+        return turn is null ? GatewayProblems.Overloaded : Find(visit.Address, state) ?? await Render(visit, state, rendering);
+    }
+
+    private async Task<IResult> Render(Visit visit, PublicState state, CancellationToken cancellation)
+    {
+        var address = visit.Address;
+        if (address.Path == "/" && await old.FindFront(visit.HostName, cancellation) is { } centre)
+        {
+            return new RedirectResult(centre);
+        }
+
+        var (now, started) = (clock.GetUtcNow(), clock.GetTimestamp());
+        var answer = await site.Page(address.Path, address.Query, address.Host, now, cancellation);
+        if (!answer.Succeeded)
+        {
+            return answer.Refusal.Kind == RefusalKind.NotFound ? new Missing(old, answer.Refusal) : answer.Refusal.ToProblem();
+        }
+
+        if (answer.Value.MovedTo is { } there)
+        {
+            return new RedirectResult(there);
+        }
+
+        var content = Encoding.UTF8.GetBytes(answer.Value.Content!);
+        MadePage page = new(new(content, answer.Value.MediaType, EntityTag.Of(content)), state, started, Lasts(answer.Value.RightUntil - now), address.Host);
+        made.Set(address, page, new MemoryCacheEntryOptions { Size = content.Length, AbsoluteExpirationRelativeToNow = longest });
+        return new Found(this, page);
+    }
+
+    private Found? Find(PageAddress address, PublicState state) =>
+        made.TryGetValue(address, out MadePage? page) && IsFresh(page!, state) ? new(this, page!) : null;
 
     private bool IsFresh(MadePage page, PublicState? now) => now == page.State && clock.GetElapsedTime(page.At) < page.Lasts;
 
@@ -136,7 +144,25 @@ internal sealed class SitePages(Web.Site site, OldSites old, SiteVersion version
         hot[address] = page;
     }
 
-    private static string HostOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";
+    /// <summary>What is needed of a request to find its page.</summary>
+    private sealed record Visit(PageAddress Address, string HostName, ClientKey Client, RequestSlot? Slot);
+
+    private sealed record Found(SitePages Pages, MadePage Page) : IResult
+    {
+        public Task ExecuteAsync(HttpContext http)
+        {
+            Pages.Remember(http, Page);
+            return Serve(http, Page);
+        }
+    }
+
+    /// <summary>An earlier site can have had a page where this one has none, such as /nyheter/{title}.</summary>
+    private sealed record Missing(OldSites Old, Refusal Refusal) : IResult
+    {
+        public async Task ExecuteAsync(HttpContext http) =>
+            await (await Old.Find(http, isOnlyOfHost: false) is { } moved ? new RedirectResult(moved, IsPermanent: true) : (IResult)Refusal.ToProblem())
+                .ExecuteAsync(http);
+    }
 
     private sealed record PageAt(SitePages Pages, string Path) : IResult
     {

@@ -6,7 +6,7 @@ inputs="$root/artifacts/inputs"
 output=bin/Debug/net10.0
 
 # Each comes after those that it references.
-all_projects=(generators grains.interfaces html grains silo lists web api tests/bench tests/shared tests/unit tests/integration tests/system)
+all_projects=(generators grains.interfaces html places grains silo lists web api tests/bench tests/shared tests/unit tests/integration tests/system)
 
 # Prints the projects that one references, also indirectly, in the order of building: references_of tests/unit
 references_of() {

@@ -126,4 +126,7 @@ public interface IDoorQueries : IGrainWithStringKey
 
     /// <summary>The opening hours of one centre, or of all, as one line. Centres without hours are missing.</summary>
     [Alias("summaries")] Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation);
+
+    /// <summary>The doors of all centres for more than a day from now on.</summary>
+    [Alias("forecast")] Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation);
 }

@@ -4,7 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 
 namespace NetworkBackend.Agendas;
 

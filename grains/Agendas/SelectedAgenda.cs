@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Agendas;

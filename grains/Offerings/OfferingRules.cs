@@ -1,5 +1,5 @@
-using NetworkBackend.OpenDoors.Places;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;

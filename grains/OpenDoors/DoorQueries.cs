@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Members;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
@@ -47,6 +47,9 @@ internal sealed class DoorQueries(IReadModel readModel, AgendaSourcesCopy copy) 
             cancellation);
         return [.. lines.OfType<HoursLine>()];
     }
+
+    public async Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation) =>
+        Forecasts.Of((await copy.Current(cancellation)).Houses.Values, now);
 
     private async Task<Street> StreetAt(DateTimeOffset now, CancellationToken cancellation) => (await copy.Current(cancellation)).StreetAt(now);
 }

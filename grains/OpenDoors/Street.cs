@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
@@ -41,7 +41,6 @@ internal sealed class Street
     private readonly ImmutableArray<(House House, Door Door)> all;
     private readonly FrozenDictionary<OrganisationId, int> positions;
     private readonly DateTimeOffset computed;
-    private readonly DateTimeOffset changesAt;
 
     /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
@@ -59,14 +58,16 @@ internal sealed class Street
                 .ThenBy(it => it.House.Profile.Name, byName).Select(it => it.Door),
         ];
         positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
-        (computed, changesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
+        (computed, ChangesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
     }
 
     /// <summary>All doors, open ones first, and last those that say "ring first" and have no number.</summary>
     public ImmutableArray<Door> Doors { get; }
 
-    /// <summary>True until the first door opens or closes, and until midnight at the latest.</summary>
-    public bool IsRightAt(DateTimeOffset now) => computed <= now && now < changesAt;
+    /// <summary>When the first door opens or closes; midnight at the latest.</summary>
+    public DateTimeOffset ChangesAt { get; }
+
+    public bool IsRightAt(DateTimeOffset now) => computed <= now && now < ChangesAt;
 
     /// <summary>The doors of some centres, in the order of <see cref="Doors"/>.</summary>
     public IEnumerable<Door> Of(IEnumerable<OrganisationId> centres) =>
@@ -81,12 +82,7 @@ internal sealed class Street
 
     /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
     public ImmutableArray<Door> From(Place here) =>
-    [
-        .. from one in all
-           let distance = one.House.Place?.DistanceTo(here)
-           orderby distance is null, distance, order.IndexOf(one.Door.State)
-           select one.Door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
-    ];
+        NearestDoors.From(here, all.OrderBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place)));
 
     private static Door DoorOf(House house, DateTimeOffset now)
     {

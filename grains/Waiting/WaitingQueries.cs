@@ -8,7 +8,6 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;

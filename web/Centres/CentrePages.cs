@@ -33,7 +33,11 @@ public sealed record ClosedCentre(CentreView Centre, OtherTelephone? Open, Immut
 /// <param name="Place">The place that somebody asked for, as typed.</param>
 /// <param name="Near">The doors from there; null without a place, or for an unknown one.</param>
 /// <param name="Doors">All doors: nearest first from a place, else open ones first.</param>
-public sealed record ShownCentres(string? Place, DoorsFromPlace? Near, ImmutableArray<Door> Doors);
+public sealed record ShownCentres(string? Place, DoorsFromPlace? Near, ImmutableArray<Door> Doors)
+{
+    /// <summary>True to show the help numbers before the doors.</summary>
+    public bool HasHelpFirst { get; init; }
+}
 
 /// <summary>Renders the pages of centres.</summary>
 internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -80,9 +84,8 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
         if (centre.Value.Closing is not null)
         {
-            var open = (await grains.DoorQueries.Now(at.Now, cancellation)).FirstOrDefault(it => it is { State: DoorState.Open, Telephone: not null });
-            return await renderer.Render<ClosedCentrePage>(at, new ClosedCentre(
-                centre.Value, open is null ? null : new(open.Centre, open.Telephone!), await News(id, cancellation)));
+            var open = DoorsOnPages.AnsweringNow(await grains.DoorQueries.Now(at.Now, cancellation));
+            return await renderer.Render<ClosedCentrePage>(at, new ClosedCentre(centre.Value, open, await News(id, cancellation)));
         }
 
         var asked = grains.DoorQueries.Of(id, at.Now, cancellation);

@@ -26,6 +26,9 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>True for a place to try, where nothing is real.</summary>
     public bool IsSandbox { get; init; }
 
+    /// <summary>Set if the page comes from the gateway's copy of the doors; null for a real page.</summary>
+    public SiteOutage? Outage { get; init; }
+
     /// <summary>The names of all organisations.</summary>
     public ImmutableDictionary<OrganisationId, string> Names { get; init; } = ImmutableDictionary<OrganisationId, string>.Empty;
 
@@ -75,6 +78,11 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>The URL of the same page in the other language.</summary>
     public string InOtherLanguage => $"{SiteLinks.InOtherLanguage(Words, Words.Prefix + Path)}{(Chosen.Length > 0 ? $"?{Chosen}" : "")}";
 }
+
+/// <summary>The age of the data on a page that is shown while the database or the silos are away.</summary>
+/// <param name="Confirmed">When the data was last known to be current.</param>
+/// <param name="IsOld">True if it no longer says what is open.</param>
+public sealed record SiteOutage(DateTimeOffset Confirmed, bool IsOld);
 
 /// <summary>The metadata of a page.</summary>
 /// <param name="Title">The title, as plain text.</param>

@@ -13,11 +13,14 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
 
     private Names? known;
 
+    /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
+    public Task<long> LastChange(CancellationToken cancellation) => grains.ChangeQueries.LastOf(changes, cancellation);
+
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithNames(SiteContext at, CancellationToken cancellation)
     {
         // Networks and the terms of boards end with a day, without a change.
-        var version = (await grains.ChangeQueries.LastOf(changes, cancellation), at.Today);
+        var version = (await LastChange(cancellation), at.Today);
         if (Volatile.Read(ref known) is not { } names || names.Version != version)
         {
             Volatile.Write(ref known, names = await Read(version, cancellation));

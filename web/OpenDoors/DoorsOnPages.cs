@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Layout;
 
@@ -29,9 +30,16 @@ internal static class DoorsOnPages
     /// <param name="cancellation">Cancels the call.</param>
     public static async Task<SitePage?> HelpInstead(
         this IGrainFactory grains, SiteContext at, string? typed, DoorsFromPlace? near, CancellationToken cancellation) =>
-        typed is not null && (near is null or { IsGuess: true } || IsSentence(typed))
-        && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
+        MayAskForHelp(typed, near) && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
             ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}") : null;
+
+    /// <summary>True if a text is not just the name of a place.</summary>
+    public static bool MayAskForHelp([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
+        typed is not null && (near is null or { IsGuess: true } || IsSentence(typed));
+
+    /// <summary>The first centre that is open and has a telephone; null if there is none.</summary>
+    public static OtherTelephone? AnsweringNow(ImmutableArray<Door> doors) =>
+        doors.FirstOrDefault(it => it.State == DoorState.Open && it.Telephone is not null) is { Telephone: { } number } open ? new(open.Centre, number) : null;
 
     /// <summary>The nearest doors that people can go to. If all of them are closed, the nearest open one takes the last place.</summary>
     /// <param name="doors">All doors, nearest first.</param>

@@ -12,8 +12,8 @@ internal sealed class OptionReader
 {
     private const string Prefix = "NETWORK_";
 
-    // Read by FailurePoint and ProcessClock, in builds that have them.
-    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS", "NETWORK_CLOCK_SHIFT"];
+    // Read by FailurePoint, ProcessClock and OutageLimits, in builds that have them.
+    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS", "NETWORK_CLOCK_SHIFT", "NETWORK_OUTAGE_PATIENT"];
 
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
 

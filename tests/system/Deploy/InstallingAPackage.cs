@@ -36,7 +36,11 @@ public sealed class InstallingAPackage : IAsyncLifetime
         await Run("tar", "-xzf", Assert.Single(Directory.GetFiles(Packages, "*.tar.gz")), "-C", folder);
         var unpacked = Assert.Single(Directory.GetDirectories(folder, "network-backend-*"));
         Assert.All(
-            new[] { "network-backend.service", "network-backend-backup.timer", "sqlite.conf", "nginx.conf", "export-centre.sh", "docs/operations.md" },
+            new[]
+            {
+                "network-backend.service", "network-backend-backup.timer", "sqlite.conf", "nginx.conf", "unavailable.html", "export-centre.sh",
+                "docs/operations.md",
+            },
             it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it));
         await Run(Path.Combine(unpacked, "network-backend"), "--version");
         await Publish(Path.Combine(unpacked, "network-backend"));

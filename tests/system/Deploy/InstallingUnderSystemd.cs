@@ -49,6 +49,8 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
         Assert.Contains("auth.required", refused, StringComparison.Ordinal);
         await machine.Do("systemctl stop network-backend");
         Assert.StartsWith("502 502 502 301 ", await machine.Do(Visit), StringComparison.Ordinal);
+        var down = await machine.Do("curl -sk --resolve nettverk.example.org:443:127.0.0.1 https://nettverk.example.org/sentre");
+        Assert.Contains("tel:116123", down, StringComparison.Ordinal);
 
         var log = await machine.Do("cat /var/log/nginx/*");
         Assert.Contains(" GET /pamelding 303 ", log, StringComparison.Ordinal);

@@ -16,6 +16,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     public const string Scripts = "the scripts";
 
     private const string ClockShift = "NETWORK_CLOCK_SHIFT";
+    private const string Patient = "NETWORK_OUTAGE_PATIENT";
 
     // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that another process or a thread has got by
     // then, which began at another time, is left alone.
@@ -269,10 +270,12 @@ internal sealed class Server : IServed, IAsyncDisposable
         if (start.ArgumentList.Contains(Program) || environment?.ContainsKey("BUILT_PROGRAM") == true)
         {
             start.Environment.TryAdd(ClockShift, $"{TestClock.Shift:c}");
+            start.Environment.TryAdd(Patient, "1");
         }
         else
         {
             start.Environment.Remove(ClockShift);
+            start.Environment.Remove(Patient);
         }
 
         // It lives too short to gain from being watched for what to optimise.

@@ -46,6 +46,11 @@ public class WhatKnowsWhat
         References(typeof(NetworkBackend.Lists.Rows.ImportedRow).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
 
     [Fact]
+    public void the_list_of_places_knows_only_contracts() => Assert.Equal(
+        [contracts.GetName().Name],
+        References(typeof(NetworkBackend.Places.Place).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
+
+    [Fact]
     public void the_silo_does_not_know_the_gateway() => Assert.DoesNotContain(Api, References(silo));
 
     /// <summary>Every other folder of grains/ is a concept.</summary>
@@ -113,7 +118,7 @@ public class WhatKnowsWhat
         var wrong =
             from place in new[] { ("grains.interfaces", "NetworkBackend"), ("html", "NetworkBackend.Html"), ("web", "NetworkBackend.Web"),
                 ("grains", "NetworkBackend"), ("silo", Silo), ("api", Api), ("tests/shared", Tests), ("tests/unit", Tests), ("tests/integration", Tests),
-                ("tests/system", Tests), ("lists", "NetworkBackend.Lists") }
+                ("tests/system", Tests), ("lists", "NetworkBackend.Lists"), ("places", "NetworkBackend.Places") }
             let root = Path.Combine(Repository.Root, place.Item1)
             from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
             let path = Path.GetRelativePath(root, file)

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Documentation;
 /// <summary>README.md and the pages in docs name only what exists.</summary>
 public partial class DocumentationFiles
 {
-    private static readonly string[] sources = ["api", "deploy", "generators", "grains", "grains.interfaces", "html", "lists", "silo", "tests", "web"];
+    private static readonly string[] sources = ["api", "deploy", "generators", "grains", "grains.interfaces", "html", "lists", "places", "silo", "tests", "web"];
     private static readonly Dictionary<string, string> pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Append(Path.Combine(Repository.Root, "README.md")).ToDictionary(it => it, File.ReadAllText);
 
@@ -100,7 +100,7 @@ public partial class DocumentationFiles
     [GeneratedRegex(@"\bdocs/[\w/-]+\.md(#[\w-]+)?")]
     private static partial Regex Reference();
 
-    [GeneratedRegex(@"`(?<path>(api|deploy|generators|grains|grains\.interfaces|html|lists|silo|tests|web)/(?!secrets/)[\w./-]*)`")]
+    [GeneratedRegex(@"`(?<path>(api|deploy|generators|grains|grains\.interfaces|html|lists|places|silo|tests|web)/(?!secrets/)[\w./-]*)`")]
     private static partial Regex SourcePath();
 
     [GeneratedRegex(@"(?<=`|run\.sh .*)--[a-z][a-z-]+|NETWORK_(?!TEST_)[A-Z_]+[A-Z]")]

@@ -5,7 +5,7 @@ using NetworkBackend.Lists.Files;
 using NetworkBackend.Lists.Rows;
 using NetworkBackend.Lists.Tables;
 using NetworkBackend.Offerings;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 
 namespace NetworkBackend.Tests.Lists;
 

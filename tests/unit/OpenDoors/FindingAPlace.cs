@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.OpenDoors;

@@ -1,6 +1,6 @@
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.OpenDoors;

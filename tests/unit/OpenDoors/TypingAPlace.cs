@@ -1,5 +1,5 @@
 using NetworkBackend.OpenDoors;
-using NetworkBackend.OpenDoors.Places;
+using NetworkBackend.Places;
 
 namespace NetworkBackend.Tests.OpenDoors;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Places;
 
 namespace NetworkBackend.Shared.Search.Words;
 

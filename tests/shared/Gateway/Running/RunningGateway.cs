@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
 using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Attention;
 using NetworkBackend.Silo.Hosting;
@@ -85,6 +86,9 @@ public partial class RunningGateway : IAsyncLifetime
         builder.AddTestSilo(Settings(new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile }));
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
         builder.Services.AddSingleton<IMailSender>(Post);
+
+        // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow the machine is.
+        builder.Services.Remove(builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(DoorCopyService)));
         Add(builder.Services);
         var built = builder.Build();
         built.MapGateway();

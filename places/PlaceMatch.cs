@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>How much a text says about its place, the least first.</summary>
 internal enum Certainty

@@ -1,4 +1,4 @@
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>Compares names with what people type when they write by ear, or on a small keyboard.</summary>
 internal static class NearSpellings

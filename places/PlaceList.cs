@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>The places of places.txt and names.txt, and the areas of areas.txt, by the keys of <see cref="PlaceSpelling"/>.</summary>
 internal sealed class PlaceList
@@ -74,7 +74,7 @@ internal sealed class PlaceList
 
     private static IEnumerable<string> Lines(string file)
     {
-        using StreamReader reader = new(typeof(PlaceList).Assembly.GetManifestResourceStream($"doors.{file}")!);
+        using StreamReader reader = new(typeof(PlaceList).Assembly.GetManifestResourceStream($"places.{file}")!);
         while (reader.ReadLine() is { } line)
         {
             if (line.Length > 0 && line[0] != '#')

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>Finds the places that people name. docs/places.md has the rules and the sources.</summary>
 internal static class PlaceNames

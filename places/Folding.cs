@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace NetworkBackend.Shared.Search.Words;
+namespace NetworkBackend.Places;
 
 /// <summary>Spells words with Norwegian or Sámi letters as they are typed on other keyboards.</summary>
 internal static class Folding

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>What a term of a text is.</summary>
 internal enum TermKind

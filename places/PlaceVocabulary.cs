@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>The words that stand around the name of a place, in Bokmål and Nynorsk, also as they are typed without æ, ø and å.</summary>
 internal static class PlaceVocabulary

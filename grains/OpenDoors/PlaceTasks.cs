@@ -1,7 +1,8 @@
 using NetworkBackend.Centres;
+using NetworkBackend.Places;
 using NetworkBackend.Waiting;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.OpenDoors;
 
 /// <summary>Asks a centre for its postcode if what it wrote does not say where it is. Until then it has no distance, or that of another place.</summary>
 internal static class PlaceTasks

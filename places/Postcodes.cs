@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>Postcodes in a row that belong to one place.</summary>
 internal sealed record PostcodeSeries(int First, int Last, Place Place)

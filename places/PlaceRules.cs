@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>Decides which place the phrases of a text mean. The rules are tried in order, from the strongest evidence to the weakest.</summary>
 internal static class PlaceRules

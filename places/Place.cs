@@ -1,4 +1,4 @@
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>A municipality or town.</summary>
 /// <param name="Name">Its name.</param>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using NetworkBackend.OpenDoors;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>A place that a visitor asked for.</summary>
 /// <param name="Place">The most likely one.</param>

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>Divides a text into phrases, and finds the names in them. It does not decide which place is meant.</summary>
 internal sealed class PlaceText

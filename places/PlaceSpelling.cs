@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text;
-using NetworkBackend.Shared.Search.Words;
 
-namespace NetworkBackend.OpenDoors.Places;
+namespace NetworkBackend.Places;
 
 /// <summary>A word, a number, or a sign that ends a part of an address.</summary>
 /// <param name="Text">In lower case, and with no other letters than a to å where a letter has such a form.</param>

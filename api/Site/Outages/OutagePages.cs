@@ -1,0 +1,95 @@
+using System.Text;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Browsers;
+using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Positions;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Web.Outages;
+
+namespace NetworkBackend.Api.Site.Outages;
+
+/// <summary>Answers with the doors from this gateway's copy if the real page fails or hangs. Thread-safe.</summary>
+internal sealed class OutagePages(DoorCopyKeeper keeper, OutageProbe probe, CopiedPages pages, GatewayOptions options, TimeProvider clock) : ISingleton
+{
+    /// <summary>A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has about ten statements.</summary>
+    private const int RoundTripsOfAPage = 16;
+
+    /// <summary>By <see cref="DoorPage"/>. The first page of each kind is slow without any fault, because its code is compiled.</summary>
+    private readonly bool[] wasRendered = new bool[Enum.GetValues<DoorPage>().Length];
+
+    /// <summary>
+    /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that
+    /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
+    /// </summary>
+    public DoorCopy? CopyFor(HttpRequest request) =>
+        keeper.Copy is { } copy && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && CopiedPages.KindOf(copy, request.Path.Value!) is not null && !request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition)
+        && !request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase) ? copy : null;
+
+    /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
+    /// <param name="http">The request.</param>
+    /// <param name="copy">The result of <see cref="CopyFor"/>.</param>
+    /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
+    public async Task<IResult?> Await(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)
+    {
+        var (kind, started) = ((int)CopiedPages.KindOf(copy, http.Request.Path.Value!)!, clock.GetTimestamp());
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
+        var real = find(waiting.Token);
+        try
+        {
+            if (!await Comes(real, started, wasRendered[kind]))
+            {
+                await waiting.CancelAsync();
+                return null;
+            }
+
+            var answer = await real;
+            wasRendered[kind] = true;
+            return answer;
+        }
+        catch (Exception failure) when (!http.RequestAborted.IsCancellationRequested
+            && ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
+        {
+            // If this is an outage, the next requests need not try.
+            _ = probe.Ask();
+            return null;
+        }
+    }
+
+    /// <summary>Sends the page of a request from the copy. Nobody may store it: it would outlast the outage.</summary>
+    public async Task Serve(HttpContext http, DoorCopy copy)
+    {
+        var asked = PageAddress.Of(http.Request);
+        var page = await pages.Render(copy, asked.Path, asked.Query, asked.Host, clock.GetUtcNow());
+        var content = Encoding.UTF8.GetBytes(page.Content!);
+        SecurityHeaders.WriteForSite(http);
+        http.Response.Headers["X-Robots-Tag"] = "noindex";
+        await new Representation(content, page.MediaType, EntityTag.Of(content)).Serve(http, "no-store");
+    }
+
+    /// <summary>Waits for the real answer for as long as the database shows that it is only slow.</summary>
+    private async Task<bool> Comes(Task real, long started, bool hasLimit)
+    {
+        var limits = options.Outages;
+        while (true)
+        {
+            await real.WaitAsync(limits.BeforeProbe, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (real.IsCompleted)
+            {
+                return true;
+            }
+
+            var probed = probe.Ask();
+            await Task.WhenAny(real, probed);
+            if (real.IsCompleted)
+            {
+                return true;
+            }
+
+            if (await probed is not { } answer || (hasLimit && clock.GetElapsedTime(started) > limits.ForPage + (answer.Took * RoundTripsOfAPage)))
+            {
+                return false;
+            }
+        }
+    }
+}

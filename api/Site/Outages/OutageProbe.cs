@@ -1,0 +1,80 @@
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Api.Site.Outages;
+
+/// <summary>A timely answer of the database.</summary>
+/// <param name="Change">The last change of centres, hours and names.</param>
+/// <param name="Asked">When it was asked.</param>
+/// <param name="Took">How long it took.</param>
+internal sealed record ProbeAnswer(long Change, DateTimeOffset Asked, TimeSpan Took);
+
+/// <summary>
+/// Finds out whether a silo and the database answer, with one statement. At most one call waits at a time, however many ask. Thread-safe.
+/// </summary>
+internal sealed partial class OutageProbe(SiteDirectory directory, GatewayOptions options, TimeProvider clock, ILogger<OutageProbe> log) : ISingleton
+{
+    /// <summary>A late call goes on for this long: cancelled at once, it could never open a connection to a distant database.</summary>
+    private static readonly TimeSpan grace = TimeSpan.FromSeconds(4);
+
+    private readonly Lock gate = new();
+    private Task call = Task.CompletedTask;
+    private Task<ProbeAnswer?> result = Task.FromResult<ProbeAnswer?>(null);
+    private volatile bool isOutage;
+
+    /// <summary>True if the last probe failed, or was late.</summary>
+    public bool IsOutage => isOutage;
+
+    /// <summary>Probes, or joins the probe that is under way. Null if it fails or is late. Never throws.</summary>
+    public Task<ProbeAnswer?> Ask()
+    {
+        lock (gate)
+        {
+            if (call.IsCompleted && result.IsCompleted)
+            {
+                var started = Call();
+                (call, result) = (started, InTime(started));
+            }
+
+            return result;
+        }
+    }
+
+    private async Task<ProbeAnswer> Call()
+    {
+        var (asked, started) = (clock.GetUtcNow(), clock.GetTimestamp());
+        using CancellationTokenSource timeout = new(options.Outages.ForProbe + grace, clock);
+        var change = await directory.LastChange(timeout.Token).WaitAsync(timeout.Token);
+        return new(change, asked, clock.GetElapsedTime(started));
+    }
+
+    private async Task<ProbeAnswer?> InTime(Task<ProbeAnswer> started)
+    {
+        try
+        {
+            var answer = await started.WaitAsync(options.Outages.ForProbe, clock);
+            if (isOutage)
+            {
+                isOutage = false;
+                Ended();
+            }
+
+            return answer;
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            if (!isOutage)
+            {
+                isOutage = true;
+                Began(failure.GetType().Name);
+            }
+
+            return null;
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The silos or the database do not answer ({Cause}); the site shows doors from its copy, if it has one")]
+    private partial void Began(string cause);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The silos and the database answer again")]
+    private partial void Ended();
+}

@@ -1,0 +1,17 @@
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Api.Site;
+
+/// <summary>All that a page of the site depends on in a request.</summary>
+/// <param name="Host">The scheme and host of its links.</param>
+/// <param name="Path">The path, with the language prefix.</param>
+/// <param name="Query">The parsed query string.</param>
+internal sealed record PageAddress(string Host, string Path, PageQuery Query)
+{
+    /// <param name="request">The request.</param>
+    /// <param name="path">The main path of the page, if the request uses another one.</param>
+    public static PageAddress Of(HttpRequest request, string? path = null) =>
+        new(HostOf(request), path ?? request.Path.Value!, PageQuery.From(name => request.Query[name] is [{ } value, ..] ? value : null));
+
+    public static string HostOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";
+}

@@ -1,0 +1,48 @@
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.OpenDoors;
+
+/// <summary>Computes the doors of the hours to come, by the same rules as those of the present. Pure.</summary>
+internal static class Forecasts
+{
+    /// <summary>With a margin for a renewal that comes late.</summary>
+    private static readonly TimeSpan reach = DoorForecast.TrustedFor + (2 * DoorForecast.RenewedAfter);
+
+    public static DoorForecast Of(IEnumerable<House> centres, DateTimeOffset now)
+    {
+        House[] houses = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
+        var today = Oslo.DayOf(now);
+        return new([.. Moments(houses, now)], now + reach, new Street(houses.Select(InDoubt), now).Doors, [.. houses.Select(it => Of(it, today))]);
+    }
+
+    /// <summary>A door that stays the same is the same object in the next moment, so that it is sent and kept once.</summary>
+    private static IEnumerable<DoorsFromMoment> Moments(House[] houses, DateTimeOffset now)
+    {
+        Dictionary<OrganisationId, Door> last = [];
+        for (var at = now; at < now + reach;)
+        {
+            Street street = new(houses, at);
+            yield return new(at, [.. street.Doors.Select(Shared)]);
+            at = street.ChangesAt;
+        }
+
+        Door Shared(Door door) => last.GetValueOrDefault(door.Centre) is { } known && known == door ? known : last[door.Centre] = door;
+    }
+
+    private static House InDoubt(House house) =>
+        house.Hours is { Visits: Visits.WalkIn } hours ? house with { Hours = hours with { Visits = Visits.RingFirst } } : house;
+
+    private static CentreForecast Of(House house, DateOnly today)
+    {
+        var (latitude, longitude) = (house.Place?.Latitude, house.Place?.Longitude);
+        if (house.Hours is not { } hours)
+        {
+            return new(house.Id, Days: [], Exceptions: [], Checked: null, latitude, longitude);
+        }
+
+        var week = DoorDays.Week(hours, today);
+        return new(
+            house.Id, [.. week, .. DoorDays.Week(hours, today.AddDays(week.Length))], DoorDays.Exceptions(hours, today), hours.Checked, latitude, longitude);
+    }
+}

@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+using NetworkBackend.OpenDoors;
+
+namespace NetworkBackend.Places;
+
+/// <summary>Sorts doors by their distance from a place. Pure.</summary>
+internal static class NearestDoors
+{
+    /// <summary>The doors with their distances, nearest first. Those of which nobody knows where they are come last.</summary>
+    /// <param name="here">The place.</param>
+    /// <param name="doors">The doors, each with its place. Those that are equally near stay in this order.</param>
+    public static ImmutableArray<Door> From(Place here, IEnumerable<(Door Door, Place? Place)> doors) =>
+    [
+        .. from one in doors
+           let distance = one.Place?.DistanceTo(here)
+           orderby distance is null, distance
+           select one.Door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
+    ];
+}

@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Api;
+using NetworkBackend.Api.Site.Outages;
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Site;
+
+/// <summary>A gateway whose read model refuses or hangs when the test says so. The test also moves its clock, and says when a probe is late.</summary>
+internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGateway
+{
+    /// <summary>Never reached by itself, and the mark of a probe's timer.</summary>
+    private static readonly TimeSpan forProbe = TimeSpan.FromMinutes(77);
+
+    private readonly Clock clock = new();
+    private volatile TaskCompletionSource back = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile Fault fault;
+    private int probes;
+
+    public enum Fault
+    {
+        None,
+        Refuses,
+        Hangs,
+        HangsButForProbes,
+    }
+
+    /// <summary>The number of statements so far that ask for the last change of centres.</summary>
+    public int Probes => Volatile.Read(ref probes);
+
+    internal override GatewayOptions Options =>
+        base.Options with { Outages = new() { BeforeProbe = TimeSpan.FromMilliseconds(10), ForProbe = forProbe, Pause = TimeSpan.FromMilliseconds(10) } };
+
+    public static async Task Run(DatabaseKind kind, Func<GatewayWithOutages, Task> story)
+    {
+        await using var database = await Databases.Fresh(kind);
+        GatewayWithOutages gateway = new(database);
+        await gateway.InitializeAsync();
+        try
+        {
+            await story(gateway);
+        }
+        finally
+        {
+            gateway.Set(Fault.None);
+            await gateway.DisposeAsync();
+        }
+    }
+
+    /// <summary>Also lets a second pass, after which the gateway no longer trusts its last look at the database.</summary>
+    public void Set(Fault next)
+    {
+        if (next == Fault.None)
+        {
+            back.TrySetResult();
+        }
+        else
+        {
+            back = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+
+        fault = next;
+        Step(TimeSpan.FromSeconds(1));
+    }
+
+    public void Step(TimeSpan by) => clock.Time.Step(by);
+
+    /// <summary>Makes the probe that waits late.</summary>
+    public void LetProbeRunOut() => clock.ProbeTimer?.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
+
+    /// <summary>What the gateway does every few seconds. The first time can join a probe from before the last <see cref="Set"/>.</summary>
+    public async Task Refresh()
+    {
+        await Services.GetRequiredService<OutageProbe>().Ask();
+        await Services.GetRequiredService<DoorCopyKeeper>().Refresh(CancellationToken.None);
+    }
+
+    protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+
+    protected override void Add(IServiceCollection services)
+    {
+        var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
+        services.Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Failing((IReadModel)ActivatorUtilities.CreateInstance(it, usual), this)));
+        services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock));
+    }
+
+    private Task Before(string sql)
+    {
+        var isProbe = sql.Contains("SELECT MAX(seq) AS seq FROM change WHERE type", StringComparison.Ordinal);
+        Interlocked.Add(ref probes, isProbe ? 1 : 0);
+        return fault switch
+        {
+            Fault.Refuses => Task.FromException(new StorageException("storage.unavailable", "The database is away.")),
+            Fault.Hangs => back.Task,
+            Fault.HangsButForProbes when !isProbe => back.Task,
+            _ => Task.CompletedTask,
+        };
+    }
+
+    private sealed class Failing(IReadModel behind, GatewayWithOutages gateway) : IReadModel
+    {
+        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
+            Query(Statement.Of(sql), view, cancellation);
+
+        public async Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
+        {
+            await gateway.Before(statement.Sql).WaitAsync(cancellation);
+            return await behind.Query(statement, view, cancellation);
+        }
+    }
+
+    /// <summary>Begins on a Tuesday at 9 in Norway.</summary>
+    private sealed class Clock : TimeProvider
+    {
+        private volatile ITimer? probeTimer;
+
+        public SteppingClock Time { get; } = new(TestClock.OrdinaryDay);
+
+        public ITimer? ProbeTimer => probeTimer;
+
+        public override long TimestampFrequency => Time.TimestampFrequency;
+
+        public override DateTimeOffset GetUtcNow() => Time.GetUtcNow();
+
+        public override long GetTimestamp() => Time.GetTimestamp();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            return dueTime == forProbe ? probeTimer = timer : timer;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+using System.Net;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Site;
+
+[Trait("Size", "long")]
+[Collection("cluster")]
+public class ShowingDoorsWithoutSilos
+{
+    [PostgresFact]
+    public async Task keeps_a_gateway_ready_and_ends_when_a_silo_is_back()
+    {
+        await using var cluster = await Cluster.Cluster.Begin(silos: 1);
+        cluster.Everywhere = ["--log-level", "information"];
+        await cluster.StartAll();
+        using var client = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
+
+        // Only its log says when the gateway has the copy.
+        await Waiting.Until(() => cluster.Gateway(0).Errors.Contains("has a copy of the doors", StringComparison.Ordinal));
+        await cluster.Kill(0);
+        await Waiting.Until(IsCopy);
+        await Waiting.Until(() => Says("degraded"));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await client.GetAsync("/v1/doors")).StatusCode);
+
+        await cluster.Start(0);
+        await Waiting.Until(async () => await Says("ready") && !await IsCopy());
+
+        async Task<bool> IsCopy() => await client.GetAsync("/sentre") is { StatusCode: HttpStatusCode.OK, Headers.CacheControl.NoStore: true };
+
+        async Task<bool> Says(string status) => await client.GetAsync("/health/ready") is { StatusCode: HttpStatusCode.OK } answer
+            && (await answer.Content.ReadAsStringAsync()).Contains($"\"{status}\"", StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,82 @@
+using System.Globalization;
+using NetworkBackend.Centres;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Outages;
+using NetworkBackend.Web.Words;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Tests.OpenDoors;
+
+/// <summary>What a gateway's <see cref="DoorCopy"/> says, from a forecast alone.</summary>
+public class ForecastingDoors
+{
+    private static readonly DayOfWeek[] everyDay = Enum.GetValues<DayOfWeek>();
+
+    [Theory]
+    [InlineData("2026-11-03T09:00+01:00")]
+    [InlineData("2026-12-23T15:29+01:00")] // before Christmas Eve, of which nobody has said anything
+    [InlineData("2026-12-24T23:00+01:00")] // before a public holiday
+    [InlineData("2026-10-24T23:59+02:00")] // the clocks go back
+    [InlineData("2027-03-27T23:30+01:00")] // and forward
+    public void says_for_a_whole_day_what_the_silo_would_say(string instant)
+    {
+        var read = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
+        var houses = Houses(DateOnly.FromDateTime(read.Date));
+        var confirmed = read + DoorForecast.RenewedAfter;
+        var copy = Copy(houses, read) with { Confirmed = confirmed };
+        for (var now = read; now < confirmed + DoorForecast.TrustedFor; now = now.AddMinutes(now.Minute % 30 is 0 or 29 ? 1 : 29 - (now.Minute % 30)))
+        {
+            Street street = new(houses, now);
+            Assert.Equal(street.Doors.AsEnumerable(), copy.Doors(now));
+            Assert.Equal(street.From(NetworkBackend.Places.PlaceNames.Find("Elverum")[0]).AsEnumerable(), copy.Near("elverum", now)!.Doors);
+        }
+    }
+
+    [Fact]
+    public void calls_no_door_open_or_closed_after_a_day()
+    {
+        var now = TestClock.OrdinaryDay;
+        var doors = Copy(Houses(new(2026, 11, 3)), now).Doors(now + DoorForecast.TrustedFor);
+        Assert.All(doors, it => Assert.Equal((it.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
+            (it.State, it.Opening, it.Next, it.Instead)));
+        Assert.Equal("62 50 97 55", doors.Single(it => it.Centre.Value == "day").Telephone);
+    }
+
+    [Fact]
+    public void shows_the_week_from_today_on()
+    {
+        var (now, houses) = (TestClock.OrdinaryDay, Houses(new(2026, 11, 3)));
+        var later = Copy(houses, now).Of(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
+        Assert.Equal(Enumerable.Range(6, 7), later.Days.Select(it => it.Date.Day));
+        Assert.DoesNotContain(later.Exceptions, it => it.Date < new DateOnly(2026, 11, 6));
+    }
+
+    [Theory]
+    [InlineData(7, 59, true)]
+    [InlineData(8, 0, false)]
+    [InlineData(7, 60, false)]
+    [InlineData(7, -1, false)]
+    public void is_read_again_after_a_change_or_an_hour(long change, int minutes, bool isCurrent) =>
+        Assert.Equal(isCurrent, Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes)));
+
+    private static DoorCopy Copy(House[] houses, DateTimeOffset now) =>
+        new(new SiteContext(SiteWords.Bokmal, "", "/", now), Forecasts.Of(houses, now), Change: 7, now);
+
+    private static House[] Houses(DateOnly today)
+    {
+        CentreHours usual = new(new([new([.. everyDay], new(8, 0), new(15, 30))], []), Visits.WalkIn, Checked: today);
+        return
+        [
+            Centre("closing", "Gjøvik", "61 00 00 01", usual with { Week = new(usual.Week.Times, [new(today.AddDays(1), null, [], Reason: "Kurs")]) }),
+            Centre("day", "Hamar", "62 50 97 55", usual),
+            Centre("night", "Oslo", "22 00 00 01", usual with { Week = new([new([.. everyDay], new(20, 0), new(3, 0))], []) }),
+            Centre("silent", "Grue", null, null),
+            Centre("telephone", "Ingensteds", "77 00 00 01", usual with { Visits = Visits.NoVisits }),
+            Centre("unchecked", "Bergen", "55 00 00 01", usual with { Checked = today.AddDays(1 - DoorDays.DaysUntilUnchecked) }),
+        ];
+    }
+
+    private static House Centre(string id, string place, string? telephone, CentreHours? hours) =>
+        new(new(id), new(CentreKind.Local, id, null, place, null, null, [], [], null, telephone is null ? null : new(telephone)), hours);
+}
