@@ -9,7 +9,7 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Outages;
 
 /// <summary>The pages that say where to go.</summary>
-internal enum DoorPage
+internal enum CopiedPageKind
 {
     Front,
     Centres,
@@ -23,11 +23,11 @@ internal enum DoorPage
 internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
 {
     /// <summary>The kind of page at a path with its language prefix; null if the copy cannot show it.</summary>
-    public static DoorPage? KindOf(DoorCopy copy, string path) => Site.Split(path).Path switch
+    public static CopiedPageKind? KindOf(DoorCopy copy, string path) => Site.Split(path).Path switch
     {
-        "/" => DoorPage.Front,
-        "/sentre" => DoorPage.Centres,
-        var other => CentreAt(copy, other) is null ? null : DoorPage.Centre,
+        "/" => CopiedPageKind.Front,
+        "/sentre" => CopiedPageKind.Centres,
+        var other => CentreAt(copy, other) is null ? null : CopiedPageKind.Centre,
     };
 
     /// <summary>Renders a page that has a <see cref="KindOf"/>.</summary>
@@ -51,9 +51,9 @@ internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
         };
         return KindOf(copy, path) switch
         {
-            DoorPage.Front => renderer.Render<FrontPage>(
+            CopiedPageKind.Front => renderer.Render<FrontPage>(
                 at, new ShownFront(DoorsOnPages.Split(copy.Doors(now)).ToVisit, Soon: [], First: null, Others: [], Consultations: [])),
-            DoorPage.Centres => All(copy, at, query.Place),
+            CopiedPageKind.Centres => All(copy, at, query.Place),
             _ => One(copy, at, CentreAt(copy, here)!),
         };
     }

@@ -14,8 +14,8 @@ internal sealed class OutagePages(DoorCopyKeeper keeper, OutageProbe probe, Copi
     /// <summary>A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has about ten statements.</summary>
     private const int RoundTripsOfAPage = 16;
 
-    /// <summary>By <see cref="DoorPage"/>. The first page of each kind is slow without any fault, because its code is compiled.</summary>
-    private readonly bool[] wasRendered = new bool[Enum.GetValues<DoorPage>().Length];
+    /// <summary>By <see cref="CopiedPageKind"/>. The first page of each kind is slow without any fault, because its code is compiled.</summary>
+    private readonly bool[] wasRendered = new bool[Enum.GetValues<CopiedPageKind>().Length];
 
     /// <summary>
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that

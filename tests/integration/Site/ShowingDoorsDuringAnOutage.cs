@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api.Site.Outages;
@@ -17,20 +18,20 @@ public class ShowingDoorsDuringAnOutage
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri"];
     private static readonly string[] pages = ["/", "/?sted=Elverum", "/sentre", "/sentre/", "/sentre?sted=elverum", "/sentre/hamar"];
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task says_where_to_go_also_on_pages_that_nobody_had_asked_for(DatabaseKind kind) => During(kind, Fault.Refuses, async gateway =>
     {
         await gateway.Refresh();
         foreach (var path in pages)
         {
             var page = await Copied(gateway, path);
-            Has(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:62509755");
+            Has(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:+4762509755");
             Lacks(page, News, "Et hus for alle", "Nedlagt");
             Has(await Copied(gateway, $"/nn{(path is ['/'] or ['/', '?', ..] ? path[1..] : path)}"), "Nettstaden har ein feil", "Ope no, til 15.30");
         }
 
         Has(await Copied(gateway, "/sentre/hamar"), "Storgata 1", "8–15.30", "10. november: Stengt, Kurs");
-        Has(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:62509755");
+        Has(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:+4762509755");
         Assert.Matches(@"Hamar, 2\d km", await Copied(gateway, "/sentre?sted=2406"));
         Has(await Copied(gateway, "/sentre?sted=vil%20ikke%20leve"), "<section class=\"message\"><h2>Trenger du hjelp nå?");
         Lacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
@@ -49,7 +50,7 @@ public class ShowingDoorsDuringAnOutage
         foreach (var path in pages)
         {
             var page = await Copied(gateway, path);
-            Has(page, "Ring først.", "tirsdag 3. november kl. 9<", "Ring før du kommer", "tel:62509755");
+            Has(page, "Ring først.", "tirsdag 3. november kl. 9<", "Ring før du kommer", "tel:+4762509755");
             Lacks(page, "Åpent nå");
         }
 
@@ -155,8 +156,8 @@ public class ShowingDoorsDuringAnOutage
         var (isNew, contact) = (("If-None-Match", "*"), new { telephone = "62 50 97 55", address = "Storgata 1" });
         var times = new[] { new { days = weekdays, starts = "08:00", ends = "15:30" } };
         var exceptions = new[] { new { date = "2026-11-10", reason = "Kurs" } };
-        (await gateway.Operator.Put("/v1/centres/hamar", new { kind = "local", name = "Sagatun", summary = "Et hus for alle", place = "Hamar", contact }, isNew))
-            .IsStatus(201);
+        var profile = new { kind = "local", name = "Sagatun", summary = "Et hus for alle", place = "Hamar", contact };
+        (await gateway.Operator.Put("/v1/centres/hamar", profile, isNew)).IsStatus(201);
         (await gateway.Operator.Put("/v1/centres/hamar/hours", new { times, exceptions, visits = "walk-in", @checked = "2026-11-02" }, isNew)).IsStatus(201);
         (await gateway.Operator.Put("/v1/centres/nedlagt", new { kind = "local", name = "Nedlagt", place = "Elverum" }, isNew)).IsStatus(201);
         (await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, ("If-Match", "*"))).IsStatus(200);
@@ -174,14 +175,14 @@ public class ShowingDoorsDuringAnOutage
     {
         var reply = (await gateway.Public.Get(path, browser)).IsStatus(200);
         Assert.Equal(("no-store", "noindex"), (reply.Header("Cache-Control"), reply.Header("X-Robots-Tag")));
-        return Encoding.UTF8.GetString(reply.Body);
+        return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }
 
     private static async Task<string> Real(RunningGateway gateway, string path)
     {
         var reply = (await gateway.Public.Get(path, browser)).IsStatus(200);
         Assert.Equal(("public, no-cache", null), (reply.Header("Cache-Control"), reply.Header("X-Robots-Tag")));
-        return Encoding.UTF8.GetString(reply.Body);
+        return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }
 
     private static void Has(string page, params string[] texts) => Assert.All(texts, it => Assert.Contains(it, page, StringComparison.Ordinal));

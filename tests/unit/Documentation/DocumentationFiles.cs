@@ -8,7 +8,8 @@ namespace NetworkBackend.Tests.Documentation;
 /// <summary>README.md and the pages in docs name only what exists.</summary>
 public partial class DocumentationFiles
 {
-    private static readonly string[] sources = ["api", "deploy", "generators", "grains", "grains.interfaces", "html", "lists", "places", "silo", "tests", "web"];
+    private static readonly string[] sources =
+        ["api", "deploy", "generators", "grains", "grains.interfaces", "html", "lists", "places", "silo", "tests", "web"];
     private static readonly Dictionary<string, string> pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Append(Path.Combine(Repository.Root, "README.md")).ToDictionary(it => it, File.ReadAllText);
 
