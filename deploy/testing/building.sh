@@ -33,6 +33,7 @@ source_inputs() {
   local others=()
   case "$1" in
     api) others=(docs deploy/demo) ;;
+    places) others=(grains/OpenDoors/Places) ;;
     tests/shared) others=(tests/bench/Loading) ;;&
     tests/*) others+=(tests/Directory.Build.props tests/Directory.Build.targets tests/BannedSymbols.txt tests/shared/xunit.runner.json) ;;
   esac
