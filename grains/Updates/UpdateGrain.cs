@@ -19,11 +19,22 @@ namespace NetworkBackend.Updates;
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
     IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, ActiveUpdate active, TimeProvider clock)
-    : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain
+    : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
 {
     private UpdateId Id => new(IdText);
 
     protected override DateTimeOffset? NextDue => Journal.Durable.State.Due;
+
+    /// <summary>Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for nothing.</summary>
+    async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
+    {
+        if (context.MethodName != nameof(Draft))
+        {
+            await Journal.Load(CancellationToken.None);
+        }
+
+        await context.Invoke();
+    }
 
     public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
     {
@@ -50,7 +61,7 @@ internal sealed partial class UpdateGrain(
         var (said, stored) = UpdateTexts.Of(draft.Content);
         return await UnlessClosed(
             command, [draft.Owner, .. draft.Invite], (it, who) => it.Draft(who, draft, said, facts, Clock.Now(), quoted?.Value?.Source),
-            AppendExtras.None with { Texts = stored }, cancellation);
+            AppendExtras.None with { Texts = stored, BeginsStream = true }, cancellation);
     }
 
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)

@@ -46,6 +46,9 @@ internal interface IJournal<TState, TEvent>
     /// </summary>
     Task Settled(CancellationToken cancellation);
 
+    /// <summary>Reads the stream before the first use. After a failed append it is read again automatically.</summary>
+    Task Load(CancellationToken cancellation);
+
     /// <summary>Reads new events from the database, because another activation may have appended some.</summary>
     Task Refresh(CancellationToken cancellation);
 }
@@ -64,6 +67,11 @@ internal sealed record AppendExtras(ImmutableArray<StoredText> Texts, ImmutableA
 
     /// <summary>True if a repeated command may return the current state, so that a long stream need not be replayed.</summary>
     public bool NeedsNoHistory { get; init; }
+
+    /// <summary>
+    /// True if the command usually begins its stream. A journal that is not loaded then tries it without a read: the append fails if there are events.
+    /// </summary>
+    public bool BeginsStream { get; init; }
 
     public static AppendExtras None { get; } = new([], []);
 

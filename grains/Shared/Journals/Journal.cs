@@ -64,9 +64,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
                 await _snapshots.Suspend();
             }
 
-            for (var i = 0; i < Attempts; i++)
+            var isAssumedEmpty = extras.BeginsStream && _loading is null && _epoch == 0 && _decided.Version == 0;
+            for (var i = 0; i < Attempts; i++, isAssumedEmpty = false)
             {
-                while (Loaded() is { IsCompletedSuccessfully: false } loading)
+                while (!isAssumedEmpty && Loaded() is { IsCompletedSuccessfully: false } loading)
                 {
                     await loading.WaitAsync(cancellation);
                 }
@@ -178,6 +179,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         var decision = decide(before.State);
         var refusal = decision.Refusal ?? CommonRefusals.IfStale(command, before.Version);
         var nothing = decision.Events.IsDefaultOrEmpty;
+        if (_loading is null && (refusal is not null || nothing))
+        {
+            return null; // the stream was only assumed to be empty, and no event would check that
+        }
+
         if (refusal is not null || (nothing && extras.RememberNothing))
         {
             if (await _store.FindCommand(command.Id, cancellation) is { } first)
@@ -232,6 +238,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
             else if (epoch == _epoch && after.Version > Durable.Version)
             {
                 Durable = after;
+                _loading ??= Task.CompletedTask; // the append has shown that the stream was as assumed
                 if (request.Message is not null)
                 {
                     Outbox = Outbox.Add(after.Version, request.Message);
@@ -352,7 +359,6 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         return new Outcome<Versioned<TState>>(then, null, first.Position, true);
     }
 
-    /// <summary>Reads the stream before the first use. After a failed append it is read again automatically.</summary>
     public Task Load(CancellationToken cancellation) => UpToDate(cancellation);
 
     private async Task Read()

@@ -29,6 +29,8 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
 
     public Task Settled(CancellationToken cancellation) => journal.Settled(cancellation);
 
+    public Task Load(CancellationToken cancellation) => journal.Load(cancellation);
+
     public Task Refresh(CancellationToken cancellation) => journal.Refresh(cancellation);
 }
 

@@ -1,0 +1,69 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Tests.Journals;
+
+/// <summary>A command that usually begins its stream is tried without a read.</summary>
+public class BeginningAStream
+{
+    private readonly HeldStore _store = new();
+
+    [Fact]
+    public async Task reads_nothing_before_or_after()
+    {
+        SeatsGrain grain = new(_store);
+        _store.FailingReads = 1;
+
+        Assert.Equal(1, (await Begin(grain, "a")).Value!.Version);
+        Assert.Equal(2, (await grain.Take("b")).Value!.Version);
+        Assert.Equal(1, _store.FailingReads);
+    }
+
+    [Fact]
+    public async Task decides_again_if_there_are_events()
+    {
+        await new SeatsGrain(_store).Take("a");
+
+        Assert.Equal(["a", "b"], (await Begin(new(_store), "b")).Value!.State.Taken.ToArray());
+        Assert.Equal(Seats.Full, (await Begin(new(_store), "c")).Refusal);
+    }
+
+    [Fact]
+    public async Task repeats_the_first_result()
+    {
+        await Begin(new(_store), "a");
+
+        var again = await Begin(new(_store), "a");
+
+        Assert.Equal((1, true), (again.Value!.Version, again.Replayed));
+    }
+
+    [Fact]
+    public async Task refuses_only_on_the_real_state()
+    {
+        await new SeatsGrain(_store).Take("a");
+
+        var outcome = await Begin(new(_store), "b", it => it.Taken.IsEmpty ? Seats.Full : it.Take("b"));
+
+        Assert.Equal(2, outcome.Value!.Version);
+    }
+
+    [Fact]
+    public async Task lets_the_next_command_wait_for_it()
+    {
+        SeatsGrain grain = new(_store);
+        _store.IsHolding = true;
+        var (first, second) = (Begin(grain, "a"), Begin(grain, "b"));
+        Assert.Equal(1, _store.Appends);
+
+        _store.IsHolding = false;
+        _store.Let();
+
+        Assert.Equal((1, 2), ((await first).Value!.Version, (await second).Value!.Version));
+    }
+
+    private static Task<Outcome<Versioned<Seats>>> Begin(SeatsGrain grain, string who, Func<Seats, Decision<SeatEvent>>? decide = null) => HeldStore.Turn(
+        () => grain.Journal.Record(
+            new(Caller.System, $"take-{who}", ""), decide ?? (it => it.Take(who)), AppendExtras.None with { BeginsStream = true }, CancellationToken.None));
+}
