@@ -85,7 +85,7 @@ public sealed record SiloSettings
 
 /// <summary>What the start banner shows about the silo.</summary>
 /// <param name="OperatorKeyFile">The file with the first operator key.</param>
-/// <param name="Loaded">True if this start loaded the demo network.</param>
+/// <param name="Loaded">True if this start loaded the demo network, or waited for another silo that did.</param>
 /// <param name="SignInKey">The secret of the operator's sign-in link; null if none was requested.</param>
 public sealed record SiloStarted(string OperatorKeyFile, bool Loaded, string? SignInKey = null);
 

@@ -36,17 +36,18 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
             }
             catch (Exception error) when (settings.Cluster is not null && IsOutage(error) && !cancellation.IsCancellationRequested)
             {
+                var cause = error.GetType().Name;
                 if (firstFailure is null)
                 {
                     firstFailure = clock.GetTimestamp();
-                    Waits(error.GetType().Name);
+                    Waits(cause);
                 }
 
                 if (clock.GetElapsedTime(firstFailure.Value) >= Longest)
                 {
                     throw new SiloRefusedException(
                         "This silo has joined the cluster, but its calls have failed for two minutes: check that it reaches the database and the other "
-                        + $"silos (--advertise, --silo-port). The last error was {error.GetType().Name}.",
+                        + $"silos (--advertise, --silo-port). The last error was {cause}.",
                         error);
                 }
             }

@@ -29,6 +29,12 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     /// <summary>Switches that every process gets besides its own.</summary>
     public string[] Everywhere { get; set; } = [];
 
+    /// <summary>True if the silos load the demo network into an empty database.</summary>
+    public bool HasDemo { get; set; }
+
+    /// <summary>Where the silos are.</summary>
+    public ImmutableArray<Place> Places => _places;
+
     /// <summary>What silos that are started next have in their environment besides their secrets.</summary>
     public IReadOnlyDictionary<string, string> Environment { get; set; } = new Dictionary<string, string>();
 
@@ -87,9 +93,9 @@ internal sealed class Cluster : IServed, IAsyncDisposable
         var server = Server.BeginOf(
             Program,
             [
-                "--data", Path.Combine(_database.Folder, $"silo-{silo}"), "--journal-key", new string('a', 64), "--database", _database.Connection, "--empty",
-                "--role", "silo", "--port", "0", "--advertise", place.Address, "--silo-port", $"{place.SiloPort}", "--gateway-port", $"{place.GatewayPort}",
-                .. Everywhere,
+                "--data", Path.Combine(_database.Folder, $"silo-{silo}"), "--journal-key", new string('a', 64), "--database", _database.Connection,
+                .. HasDemo ? Array.Empty<string>() : ["--empty"], "--role", "silo", "--port", "0", "--advertise", place.Address,
+                "--silo-port", $"{place.SiloPort}", "--gateway-port", $"{place.GatewayPort}", .. Everywhere,
             ],
             new Dictionary<string, string>(secrets.Concat(Environment).Concat(Clock)),
             place.By);
