@@ -14,6 +14,7 @@ using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Positions;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Monitoring;
 using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Push;
 using NetworkBackend.Api.Site;
@@ -38,7 +39,7 @@ internal static class Gateway
             services.AddHostedService<FeedDistributor>();
         }
 
-        services.AddSingleton(options);
+        services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(it => new TokenReader(
             options.KnownIssuers, IssuersClient(), it.GetRequiredService<TimeProvider>(), it.GetRequiredService<ILoggerFactory>()));
         services.AddSingleton<PictureEncoding>(async (picture, cancellation) => (await PictureEncoder.EncodeInTurn(picture, cancellation)).Files).AddWeb();
@@ -108,6 +109,11 @@ internal static class Gateway
         app.MapProblemPages();
         app.MapSite();
         app.MapDesk();
+        if (app.Services.GetRequiredService<GatewayOptions>().Dashboard)
+        {
+            app.MapDashboard();
+        }
+
         app.MapDocs();
         app.MapMethods("/openapi/v1.json", ["GET", "HEAD"], (DocumentEndpoint document, HttpContext http) => document.Serve(http)).ExcludeFromDescription();
     }

@@ -71,4 +71,10 @@ internal sealed record GatewayOptions
 
     /// <summary>Feeds that the gateway caches at most. Others are read from the silo.</summary>
     public int FeedsFollowed { get; init; } = 5_000;
+
+    /// <summary>
+    /// Gives signed-in operators Orleans' dashboard, linked from /drift: calls, errors and times by silo, grain type and method. Set it on all silos and
+    /// gateways.
+    /// </summary>
+    public bool Dashboard { get; init; }
 }

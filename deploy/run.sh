@@ -33,18 +33,27 @@ for argument in "$@"; do
 done
 
 # Checks the port before the build, which may take minutes. The server checks it again. Maintenance commands need no port and can run beside a server.
-port=${NETWORK_PORT:-8080} bind=${NETWORK_BIND:-127.0.0.1} before='' starts=yes
+port=${NETWORK_PORT:-8080} bind=${NETWORK_BIND:-127.0.0.1} data=${NETWORK_DATA:-./data} before='' starts=yes
+database=${NETWORK_DATABASE:-}${NETWORK_DATABASE_FILE:-}
 for argument in "$@"; do
   case "$before$argument" in
     --port=*) port=${argument#--port=} ;;
     --bind=*) bind=${argument#--bind=} ;;
+    --data=*) data=${argument#--data=} ;;
+    --database*) database=given ;;
     --verify* | --prepare* | --backup-to* | --restore-from* | --move-to* | --take-back*) starts='' ;;
   esac
-  case "$argument" in --port | --bind) before="$argument=" ;; *) before= ;; esac
+  case "$argument" in --port | --bind | --data) before="$argument=" ;; *) before= ;; esac
 done
 case "$bind" in 0.0.0.0 | ::) bind=127.0.0.1 ;; esac # all addresses include this one
 if [ -n "$starts" ] && (exec 3<>"/dev/tcp/$bind/$port") 2>/dev/null; then
   echo "Port $port on $bind is in use by another process: stop it, or choose another port with --port." >&2
+  exit 1
+fi
+
+# A new SQLite database there would mix with the cluster's secrets and anchors.
+if [ -z "$database" ] && [ -d "$data/cluster" ] && [ ! -e "$data/network.db" ]; then
+  echo "'$data' is the data folder of a cluster: start it with deploy/cluster.sh, or choose another folder with --data." >&2
   exit 1
 fi
 

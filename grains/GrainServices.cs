@@ -2,9 +2,11 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Changes;
 using NetworkBackend.Generators;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
+using Orleans.Configuration;
 
 namespace NetworkBackend;
 
@@ -15,6 +17,8 @@ internal static partial class GrainServices
     {
         services.TryAddSingleton<Diagnostics>();
         services.TryAddSingleton(new OutboundOptions());
+        services.TryAddSingleton(StatusTimeLimit.Usual);
+        services.AddOptions<SiloOptions>().PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         AddSingletons(services);

@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Generators;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
 
@@ -13,6 +14,7 @@ internal static partial class WebServices
     public static IServiceCollection AddWeb(this IServiceCollection services)
     {
         services.TryAddSingleton(new SiteMode(IsSandbox: false));
+        services.TryAddSingleton(new DashboardMode(IsOn: false));
         AddSingletons(services);
         AddSiteSections(services);
         AddDeskSections(services);

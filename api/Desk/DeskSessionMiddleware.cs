@@ -16,7 +16,7 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
 
     public Task InvokeAsync(HttpContext http)
     {
-        if (http.GetEndpoint()?.Metadata.GetMetadata<DeskPage>() is null)
+        if (http.GetEndpoint()?.Metadata is not { } metadata || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<WithDeskSession>() is null))
         {
             return next(http);
         }
@@ -50,3 +50,6 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
         + "If people use another host name than that, the reverse proxy must pass on the original Host header")]
     private partial void OtherHost(string? host);
 }
+
+/// <summary>Marks an endpoint that is no page of the desk, but has its sessions.</summary>
+internal sealed class WithDeskSession;

@@ -32,9 +32,7 @@ internal sealed class BacklogMetrics(
     {
         try
         {
-            var (untold, oldest) = (await database.Read(
-                Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"), row => (row.Long("number"), row.TimeOrNull("oldest")),
-                cancellation))[0];
+            var (untold, oldest) = await DatabaseProbe.Outbox(database, cancellation);
             signals.ReportOutbox(untold, Since(oldest));
             var next = anchors.Last() + 1;
             var unanchored = await database.Read(Statement.Of($"SELECT at FROM journal WHERE position = {next}"), row => row.TimeOrNull("at"), cancellation);

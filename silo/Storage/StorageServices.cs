@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
@@ -33,6 +34,7 @@ internal static class StorageServices
             .AddSingleton<JournalKey>()
             .AddSingleton<JournalKeyReplacement>()
             .AddSingleton<MaintenanceMetrics>()
+            .AddSingleton<IDatabaseProbe, DatabaseProbe>()
             .AddSingleton<RestoreDue>()
             .AddSingleton<RestoreErasures>()
             .AddSingleton<Restore>()

@@ -36,12 +36,24 @@ internal sealed partial class DeskPages(
     public async Task<DeskResponse> Answer(
         DeskPage page, string language, string host, DateTimeOffset now, Func<SiteContext, DeskWords, DeskRequest> request, CancellationToken cancellation)
     {
-        var site = await directory.WithNames(new(SiteWords.In(language), host, "/desk", now), cancellation);
-        var it = request(site, DeskWords.In(language));
+        SiteContext bare = new(SiteWords.In(language), host, "/desk", now);
+        try
+        {
+            return await Admit(page, request(await directory.WithNames(bare, cancellation), DeskWords.In(language)), cancellation);
+        }
+        catch (Exception e) when (page.InOutage is { } instead && e is StorageException or TimeoutException or OrleansException
+            && request(bare, DeskWords.In(language)) is { By.IsOperator: true } it)
+        {
+            return await instead(it, cancellation);
+        }
+    }
+
+    private async Task<DeskResponse> Admit(DeskPage page, DeskRequest it, CancellationToken cancellation)
+    {
         it = it with { At = it.At with { WorksForSeveral = it.Sessions.Count > 1 } };
         var may = page.Least == Role.None || (it.At.Organisation is { } organisation
             ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least) : it.By.Role >= page.Least);
-        if (may && (it.At.Organisation is { } named ? site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))
+        if (may && (it.At.Organisation is { } named ? it.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))
         {
             if (!page.NeedsRecentSignIn || await signIn.IsRecent(it, cancellation))
             {

@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Sources;
@@ -24,6 +25,7 @@ internal static class TestSilo
         builder.AddNetworkSilo(settings);
         builder.Services.Replace(ServiceDescriptor.Singleton(Databases.WithLongLimits(settings.Storage)));
         builder.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = TimeSpan.FromMinutes(2));
+        builder.Services.Replace(ServiceDescriptor.Singleton(new StatusTimeLimit(TimeSpan.FromMinutes(1))));
         OnThisMachine.Stay(builder.Services);
     }
 

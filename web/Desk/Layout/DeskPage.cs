@@ -25,6 +25,11 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     /// <summary>Returns the texts that become public with the form, or null if none do: people are asked first whether they contain personal data.</summary>
     public Func<DeskRequest, CancellationToken, Task<PublicForm?>>? Publishes { get; init; }
 
+    /// <summary>
+    /// Handles the request instead while the database or a silo is unavailable; null to fail. Its context knows no organisations, so it is for operators only.
+    /// </summary>
+    public Func<DeskRequest, CancellationToken, Task<DeskResponse>>? InOutage { get; init; }
+
     /// <summary>True for a form with files, which are stored as they arrive.</summary>
     public bool TakesFiles { get; init; }
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Sources;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
@@ -15,12 +15,10 @@ namespace NetworkBackend.Web.Desk.Operation;
 /// <param name="FailingSources">The number of failing sources of each centre.</param>
 /// <param name="Keys">The valid API keys of machine clients.</param>
 /// <param name="Sessions">The operator's own sessions.</param>
-/// <param name="HasMail">True if a mail server is configured.</param>
-/// <param name="Mail">Why no e-mail is sent at the moment.</param>
+/// <param name="Servers">The state of the installation.</param>
 public sealed record OperationModel(
     ImmutableDictionary<OrganisationId, ImmutableArray<string>> Leaders, ImmutableDictionary<OrganisationId, int> FailingSources, ImmutableArray<KeyView> Keys,
-    ImmutableArray<KeyView> Sessions,
-    bool HasMail, MailServerTrouble? Mail)
+    ImmutableArray<KeyView> Sessions, StatusModel Servers)
 {
     /// <summary>The centre that the operator is about to close. Its form lists all others, so that the page has it only once.</summary>
     public OrganisationId? Closing { get; init; }
@@ -32,8 +30,13 @@ public sealed record OperationModel(
     public string? NewOrganisation { get; init; }
 }
 
+/// <summary>The state of the installation, as the operators' page shows it.</summary>
+/// <param name="Status">The same as in the API.</param>
+/// <param name="ServesDashboard">True if this gateway serves Orleans' dashboard.</param>
+public sealed record StatusModel(InstallationStatus Status, bool ServesDashboard);
+
 /// <summary>The operators' page.</summary>
-internal sealed class OperationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+internal sealed class OperationPages(IGrainFactory grains, PageRenderer renderer, DashboardMode dashboard) : IDeskSection
 {
     /// <summary>The query parameter with the centre to close.</summary>
     public const string Close = "legg-ned";
@@ -42,7 +45,7 @@ internal sealed class OperationPages(IGrainFactory grains, PageRenderer renderer
 
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("operationPage", "GET", "/drift", Role.Operator, Show),
+        new("operationPage", "GET", "/drift", Role.Operator, Show) { InOutage = ShowStatus },
         new("addCentre", "POST", "/drift/sentre", Role.Operator, AddCentre),
         new("closeCentre", "POST", "/drift/sentre/{id}/legg-ned", Role.Operator, CloseCentre),
         new("reopenCentre", "POST", "/drift/sentre/{id}/apne", Role.Operator, ReopenCentre),
@@ -57,8 +60,7 @@ internal sealed class OperationPages(IGrainFactory grains, PageRenderer renderer
         var failing = await Task.WhenAll(centres.Select(async centre => KeyValuePair.Create(centre.Id, await FailingSources(it.By, centre.Id, cancellation))));
         OperationModel installation = new(
             leaders.ToImmutableDictionary(), failing.ToImmutableDictionary(), await Keys(it, cancellation),
-            await grains.KeyQueries.Sessions(it.By, cancellation),
-            (await grains.Attention.Mail(it.By, default, cancellation)).IsAvailable, await grains.Mailer.Trouble(cancellation))
+            await grains.KeyQueries.Sessions(it.By, cancellation), await Status(it.By, cancellation))
         {
             Closing = it.Id<OrganisationId>() ?? (OrganisationId.TryFrom(it.Query[Close], out var closing) ? closing : null),
             NewCentre = it.Has("navn") ? IdFor(it, "navn") : null,
@@ -66,6 +68,12 @@ internal sealed class OperationPages(IGrainFactory grains, PageRenderer renderer
         };
         return await renderer.Desk<OperationPage>(it.At, installation);
     }
+
+    private async Task<DeskResponse> ShowStatus(DeskRequest it, CancellationToken cancellation) =>
+        await renderer.Desk<OutagePage>(it.At, await Status(it.By, cancellation));
+
+    private async Task<StatusModel> Status(Caller by, CancellationToken cancellation) =>
+        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn);
 
     /// <summary>The typed id of a new organisation, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
     private static string IdFor(DeskRequest it, string name) => it.LineOrNull("adresse", 64) ?? SiteLinks.Slug(it.Line(name, 200));

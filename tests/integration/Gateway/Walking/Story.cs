@@ -160,6 +160,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"/v1/persons/{person}/erase");
         await Get($"/v1/audit?stream=centre/{owner}&limit=1");
         await Get($"/v1/audit/verify?stream=centre/{owner}");
+        await Get("/v1/status");
     }
 
     private async Task News()

@@ -1,0 +1,81 @@
+using System.Net;
+using NetworkBackend.Api.Desk;
+using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Http.Browsers;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Operation;
+using Orleans.Dashboard;
+
+namespace NetworkBackend.Api.Monitoring;
+
+/// <summary>Serves the allowed part of Orleans' dashboard to operators who are signed in at the desk.</summary>
+internal static class DashboardEndpoints
+{
+    /// <summary>Its script sets styles, and its style sheet contains pictures. The browser loads nothing from other hosts, and sends nothing there.</summary>
+    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; "
+        + "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
+
+    /// <summary>Hides the menu entries whose routes do not exist here.</summary>
+    private const string ShorterMenu = "<style>li:has(> a:is([href='#/grainDetails'], [href='#/reminders'], [href='#/trace'])) {display: none}</style>";
+
+    public static void MapDashboard(this IEndpointRouteBuilder routes)
+    {
+        var group = routes.MapGroup(DashboardMode.Folder).ExcludeFromDescription().WithMetadata(new WithDeskSession(), new ForPeople());
+        var page = Page();
+        group.MapGet($"/{DashboardMode.Page}", http => ShowPage(http, page));
+        var handlers = DashboardRoutes.All(routes.ServiceProvider);
+        foreach (var pattern in DashboardRoutes.Allowed)
+        {
+            var (handler, isOfOneSilo) = (handlers[pattern], DashboardRoutes.OfOneSilo.Contains(pattern));
+            group.MapGet(pattern, http => Pass(http, handler, isOfOneSilo));
+        }
+    }
+
+    private static async Task ShowPage(HttpContext http, string page)
+    {
+        SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
+        if (!IsOperator(http))
+        {
+            SeeOther(http, $"{DeskLinks.SignIn}?til={DeskLinks.Operation}");
+            return;
+        }
+
+        // The operators' page says what to do if a silo lacks the option.
+        var status = await http.RequestServices.GetRequiredService<IGrainFactory>().StatusQueries.Read(http.Caller(), http.RequestAborted);
+        if (status is not { Succeeded: true, Value.HasDashboard: true })
+        {
+            SeeOther(http, DeskLinks.Operation);
+            return;
+        }
+
+        http.Response.Headers.ContentSecurityPolicy = Policy;
+        http.Response.ContentType = "text/html; charset=utf-8";
+        await http.Response.WriteAsync(page, http.RequestAborted);
+    }
+
+    private static Task Pass(HttpContext http, RequestDelegate handler, bool isOfOneSilo)
+    {
+        SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
+        return !IsOperator(http) ? GatewayProblems.AuthRequired.ExecuteAsync(http)
+            : isOfOneSilo && !IsSiloAddress(http.Request.RouteValues.Values.SingleOrDefault() as string) ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
+            : handler(http);
+    }
+
+    /// <summary>As at the desk, a key that is limited to scopes is no session.</summary>
+    private static bool IsOperator(HttpContext http) => http.Caller() is { IsOperator: true, Scopes.IsDefaultOrEmpty: true };
+
+    /// <summary>The package throws at anything else.</summary>
+    private static bool IsSiloAddress(string? text) =>
+        text?.Split('@') is [var endpoint, var generation] && endpoint.LastIndexOf(':') is > 0 and var colon
+        && IPAddress.TryParse(endpoint[..colon], out _) && ushort.TryParse(endpoint[(colon + 1)..], out _) && int.TryParse(generation, out _);
+
+    private static void SeeOther(HttpContext http, string address) =>
+        (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, address);
+
+    private static string Page()
+    {
+        using StreamReader reader = new(typeof(DashboardOptions).Assembly.GetManifestResourceStream("Orleans.Dashboard.wwwroot.index.html")!);
+        return reader.ReadToEnd().Replace("</head>", $"{ShorterMenu}</head>", StringComparison.Ordinal);
+    }
+}

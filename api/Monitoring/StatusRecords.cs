@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Monitoring;
+
+namespace NetworkBackend.Api.Monitoring;
+
+/// <summary>A silo: a process that hosts grains.</summary>
+/// <param name="Address">Its IP address and its port for other silos. A single process has one too, but does not listen there.</param>
+/// <param name="State">Its state.</param>
+/// <param name="Version">The release that it runs; null for releases before 0.5.0.</param>
+/// <param name="Started">When its process started; null for releases before 0.5.0.</param>
+/// <param name="Grains">The number of grains in its memory; null unless it is active.</param>
+internal sealed record SiloResponse(string Address, SiloState State, string? Version, DateTimeOffset? Started, int? Grains);
+
+/// <summary>The grains of one type in the memory of all active silos.</summary>
+/// <param name="Type">The grain type. Types may change with each release.</param>
+/// <param name="Activations">Their number.</param>
+internal sealed record GrainCountResponse(string Type, int Activations);
+
+/// <summary>The database, as one silo sees it.</summary>
+/// <param name="Engine">The database system.</param>
+/// <param name="Available">False if it did not respond to a read within two seconds. The following fields are null then.</param>
+/// <param name="Version">The version of the database system.</param>
+/// <param name="Bytes">Its size on disk.</param>
+/// <param name="Milliseconds">How long a small query took.</param>
+internal sealed record DatabaseResponse(DatabaseEngine Engine, bool Available, string? Version, long? Bytes, double? Milliseconds);
+
+/// <summary>Messages between grains that are recorded, but not delivered yet. Each usually waits for a few milliseconds.</summary>
+/// <param name="Messages">Their number.</param>
+/// <param name="Oldest">When the oldest was recorded; null if there is none.</param>
+internal sealed record OutboxResponse(long Messages, DateTimeOffset? Oldest);
+
+/// <summary>The sending of e-mail.</summary>
+/// <param name="State">Whether e-mail is sent.</param>
+/// <param name="Since">The time of the first failure; null unless it is failing.</param>
+/// <param name="Reason">What the mail server said, without addresses; null unless it is failing.</param>
+internal sealed record MailStatusResponse(MailState State, DateTimeOffset? Since, string? Reason);
+
+/// <summary>The backups that the server has made. It does not know of those by other programs.</summary>
+/// <param name="Last">When the last complete one began; null if there was none.</param>
+internal sealed record BackupResponse(DateTimeOffset? Last);
+
+/// <summary>The state of the installation.</summary>
+/// <param name="Silos">The silos, by address. One that is dead stays for a day, or until another starts at its address.</param>
+/// <param name="Grains">The grains in memory, the most frequent type first.</param>
+/// <param name="Database">The database.</param>
+/// <param name="Outbox">The outbox; null if the database is not available.</param>
+/// <param name="Mail">The sending of e-mail.</param>
+/// <param name="Backup">The backups; null if the database is not available.</param>
+internal sealed record StatusResponse(
+    ImmutableArray<SiloResponse> Silos, ImmutableArray<GrainCountResponse> Grains, DatabaseResponse Database, OutboxResponse? Outbox, MailStatusResponse Mail,
+    BackupResponse? Backup) : ISensitive
+{
+    public static StatusResponse From(InstallationStatus status)
+    {
+        var facts = status.Database;
+        return new(
+            Silos: [.. status.Silos.Select(it => new SiloResponse(it.Address, it.State, it.Version, it.Started, it.Grains))],
+            Grains: [.. status.Grains.Select(it => new GrainCountResponse(it.Type, it.Activations))],
+            Database: new(
+                status.Engine, facts is not null, facts?.Version, facts?.Bytes, facts is null ? null : Math.Round(facts.RoundTrip.TotalMilliseconds, 1)),
+            Outbox: facts is null ? null : new(facts.Outbox.Messages, facts.Outbox.Oldest),
+            Mail: new(status.Mail, status.MailTrouble?.Since, status.MailTrouble?.Reason),
+            Backup: facts is null ? null : new(facts.LastBackup));
+    }
+}

@@ -1,0 +1,10 @@
+namespace NetworkBackend.Monitoring;
+
+/// <summary>Asks the database about itself.</summary>
+internal interface IDatabaseProbe
+{
+    DatabaseEngine Engine { get; }
+
+    /// <exception cref="NetworkBackend.Journals.StorageException">The database is unavailable.</exception>
+    Task<DatabaseFacts> Read(CancellationToken cancellation);
+}

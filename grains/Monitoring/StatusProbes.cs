@@ -1,0 +1,33 @@
+using NetworkBackend.Journals;
+
+namespace NetworkBackend.Monitoring;
+
+/// <summary>How long the status waits for each part of the installation.</summary>
+internal sealed record StatusTimeLimit(TimeSpan Longest)
+{
+    /// <summary>Well within the five seconds that a gateway waits for a grain.</summary>
+    public static StatusTimeLimit Usual { get; } = new(TimeSpan.FromSeconds(2));
+}
+
+/// <summary>Asks parts of the installation that may be down or hang.</summary>
+internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : ISingleton
+{
+    /// <summary>An outage is a result here. Other exceptions are bugs, and pass.</summary>
+    public async Task<(bool HasResponded, T? Value)> Ask<T>(Func<CancellationToken, Task<T>> ask, CancellationToken cancellation)
+    {
+        using CancellationTokenSource timeout = new(limit.Longest, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
+        try
+        {
+            // A part that hangs does not react to the token either, and may fail long after this has returned.
+            var asked = ask(either.Token);
+            asked.Ignore();
+            return (true, await asked.WaitAsync(either.Token));
+        }
+        catch (Exception e) when (e is StorageException or OrleansException or TimeoutException or OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return (false, default);
+        }
+    }
+}

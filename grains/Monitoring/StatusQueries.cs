@@ -1,0 +1,44 @@
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Monitoring;
+
+/// <summary>The refusals for the status. Their codes are public and never change.</summary>
+internal static class StatusRefusals
+{
+    public static Refusal NotAnOperator { get; } = new(
+        RefusalKind.Forbidden, "status.not_operator", "Only operators can see the state of the installation. Use an operator's key.");
+}
+
+/// <summary>
+/// It runs on the silo that got the call, and needs neither the grain directory nor the database to start. Reentrant, so that nobody waits behind another
+/// call's time limit; it has no state.
+/// </summary>
+[GrainType("status-queries"), StatelessWorker, Reentrant]
+internal sealed class StatusQueries(ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes) : Grain, IStatusQueries
+{
+    public async Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation)
+    {
+        if (!by.IsOperator)
+        {
+            return StatusRefusals.NotAnOperator;
+        }
+
+        var askedSilos = census.Take(cancellation);
+        var askedDatabase = probes.Ask(database.Read, cancellation);
+        var askedMailer = Mail(cancellation);
+        var (silos, grains) = await askedSilos;
+        var (mail, trouble) = await askedMailer;
+        return new InstallationStatus(silos, grains, database.Engine, (await askedDatabase).Value, mail, trouble, census.HasDashboard());
+    }
+
+    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) => !post.IsOpen ? (MailState.Off, null)
+        : await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
+        {
+            (HasResponded: false, _) => (MailState.Unknown, null),
+            (_, { } trouble) => (MailState.Failing, trouble),
+            _ => (MailState.Working, null),
+        };
+}

@@ -1,0 +1,31 @@
+using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage;
+
+/// <summary>Reads what operators see of the database: never its host, name or user.</summary>
+internal sealed class DatabaseProbe(IDatabase database, TimeProvider clock) : IDatabaseProbe
+{
+    public DatabaseEngine Engine => database.Dialect == "sqlite" ? DatabaseEngine.Sqlite : DatabaseEngine.Postgres;
+
+    /// <summary>Distributions append their own name to PostgreSQL's version.</summary>
+    private Statement VersionAndSize => Engine == DatabaseEngine.Sqlite
+        ? Statement.Of($"SELECT sqlite_version() AS version, page_count * page_size AS bytes FROM pragma_page_count(), pragma_page_size()")
+        : Statement.Of($"SELECT split_part(current_setting('server_version'), ' ', 1) AS version, pg_database_size(current_database()) AS bytes");
+
+    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation) => (await database.Read(
+        Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"), row => new OutboxBacklog(row.Long("number"), row.TimeOrNull("oldest")),
+        cancellation))[0];
+
+    public async Task<DatabaseFacts> Read(CancellationToken cancellation)
+    {
+        var (version, bytes) = (await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation))[0];
+
+        // The second query is timed, because the first may have had to open a connection.
+        var began = clock.GetTimestamp();
+        var lastBackup = await BackupNote.Read(database, cancellation);
+        var roundTrip = clock.GetElapsedTime(began);
+        return new(version, bytes, roundTrip, await Outbox(database, cancellation), lastBackup);
+    }
+}

@@ -1,0 +1,170 @@
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Attention;
+using NetworkBackend.Journals;
+using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+using Orleans.Metadata;
+
+namespace NetworkBackend.Tests.Monitoring;
+
+public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixture<ReadingTheStatus.WithOutages>
+{
+    [Fact]
+    public async Task shows_a_single_process_as_one_silo_and_no_ids()
+    {
+        var centre = await gateway.Centre();
+
+        var reply = (await gateway.Operator.Get("/v1/status")).IsStatus(200);
+
+        var silo = Assert.Single(reply.Json.GetProperty("silos").EnumerateArray());
+        Assert.Equal("active", silo.GetProperty("state").GetString());
+        Assert.Equal(typeof(GrainAccess).Assembly.GetName().Version!.ToString(3), silo.GetProperty("version").GetString());
+        Assert.InRange(silo.GetProperty("started").GetDateTimeOffset(), TestClock.Now.AddHours(-2), TestClock.Now);
+        Assert.Contains("centre", reply.Json.GetProperty("grains").EnumerateArray().Select(it => it.GetProperty("type").GetString()));
+        Assert.Equal("no-store", reply.Header("Cache-Control"));
+        var text = Encoding.UTF8.GetString(reply.Body);
+        Assert.All([centre, "firstoperator", Path.GetTempPath(), "@"], it => Assert.DoesNotContain(it, text, StringComparison.Ordinal));
+
+        using var visitor = await SignedInOperator.At(gateway);
+        await visitor.Open("/drift");
+        Assert.Contains($"Silo {silo.GetProperty("address").GetString()}", visitor.Page.QuerySelector(".silos")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("SQLite 3.", visitor.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task is_for_operators_only()
+    {
+        Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
+        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status")).IsProblem(403, "status.not_operator");
+
+        var key = await gateway.Operator.Post("/v1/keys", new { label = "monitoring", role = "operator", scopes = (string[])["status.read"] });
+        var monitoring = gateway.Public.With(key.IsStatus(201).Text("key"));
+        (await monitoring.Get("/v1/status")).IsStatus(200);
+        (await monitoring.Get("/v1/keys")).IsStatus(403);
+    }
+
+    [Theory, OnDatabases]
+    public async Task shows_the_outbox_and_the_last_backup(DatabaseKind kind)
+    {
+        // Without a silo, nobody delivers the messages meanwhile.
+        await using var database = await Databases.Fresh(kind);
+        await using var storage = await OpenStorage.Open(database);
+        var stored = storage.Database;
+        DatabaseProbe probe = new(stored, TestClock.Provider);
+        var empty = await probe.Read(CancellationToken.None);
+        Assert.Equal((new(0, null), null), (empty.Outbox, empty.LastBackup));
+        Assert.Matches(@"^\d+\.\d+", empty.Version);
+        Assert.True(empty.Bytes > 100_000);
+        Assert.Equal(kind.ToString(), probe.Engine.ToString());
+
+        DateTimeOffset night = new(2026, 11, 2, 2, 0, 0, TimeSpan.Zero);
+        await BackupNote.Write(stored, night);
+        await stored.Write(async session =>
+        {
+            await session.Execute($"INSERT INTO untold (stream, version, message, at) VALUES ('a', 1, '', {night.AddHours(2)})");
+            await session.Execute($"INSERT INTO untold (stream, version, message, at) VALUES ('b', 1, '', {night.AddHours(1)})");
+            await session.Commit();
+            return true;
+        });
+
+        var later = await probe.Read(CancellationToken.None);
+        Assert.Equal((new(2, night.AddHours(1)), night), (later.Outbox, later.LastBackup));
+    }
+
+    [Fact]
+    public async Task says_since_when_no_mail_is_sent()
+    {
+        Assert.Equal("working", (await Part("mail")).GetProperty("state").GetString());
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+        gateway.Post.Refused["kari@example.org"] = MailFault.Server;
+
+        await editor.Follow("Meg");
+        await editor.Press("Lagre", ("epost", "kari@example.org"), ("epostvalg", "AtOnce"));
+        await RunningGateway.Draft(gateway.Operator, await gateway.Centre(), "Bålkveld", [centre]);
+
+        await Waiting.Until(async () =>
+        {
+            await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
+            return (await Part("mail")).GetProperty("state").GetString() == "failing";
+        });
+        Assert.Equal("no", (await Part("mail")).GetProperty("reason").GetString());
+        using var visitor = await SignedInOperator.At(gateway);
+        await visitor.Open("/drift");
+        Assert.Contains("E-postserveren har ikke tatt imot noe siden", visitor.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task shows_the_silos_while_the_database_is_away()
+    {
+        using var visitor = await SignedInOperator.At(gateway);
+        await visitor.Open("/drift");
+        gateway.IsAway = true;
+        try
+        {
+            var status = (await gateway.Operator.Get("/v1/status")).IsStatus(200).Json;
+            Assert.False(status.GetProperty("database").GetProperty("available").GetBoolean());
+            Assert.Equal((JsonValueKind.Null, JsonValueKind.Null), (status.GetProperty("outbox").ValueKind, status.GetProperty("backup").ValueKind));
+            Assert.Equal("active", status.GetProperty("silos")[0].GetProperty("state").GetString());
+
+            await visitor.Open("/drift");
+            Assert.Equal(200, visitor.Status);
+            Assert.Contains("Databasen svarer ikke.", visitor.Text, StringComparison.Ordinal);
+            Assert.Contains("I drift", visitor.Text, StringComparison.Ordinal);
+            Assert.Equal(503, (await gateway.Public.Get("/drift")).Status);
+        }
+        finally
+        {
+            gateway.IsAway = false;
+        }
+    }
+
+    [Fact]
+    public async Task has_nothing_of_the_dashboard_without_the_option()
+    {
+        using var visitor = await SignedInOperator.At(gateway);
+        await visitor.Open("/drift");
+        Assert.DoesNotContain("Orleans", visitor.Text, StringComparison.Ordinal);
+        await visitor.Open("/drift/orleans/index.html");
+        Assert.Equal(404, visitor.Status);
+        Assert.DoesNotContain(
+            gateway.Services.GetRequiredService<IClusterManifestProvider>().LocalGrainManifest.Grains.Values,
+            it => it.Properties[WellKnownGrainTypeProperties.FullTypeName].Contains("Dashboard", StringComparison.Ordinal));
+    }
+
+    private async Task<JsonElement> Part(string name) => (await gateway.Operator.Get("/v1/status")).IsStatus(200).Json.GetProperty(name);
+
+    /// <summary>A gateway whose reads can be made to fail.</summary>
+    public sealed class WithOutages : RunningGateway
+    {
+        public bool IsAway { get; set; }
+
+        protected override void Add(IServiceCollection services) => services
+            .Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Failing(this, it.GetRequiredService<IDatabase>())))
+            .Replace(ServiceDescriptor.Singleton<IDatabaseProbe>(it => new Failing(this, it.GetRequiredService<IDatabase>())));
+    }
+
+    private sealed class Failing(WithOutages gateway, IDatabase database) : IReadModel, IDatabaseProbe
+    {
+        public DatabaseEngine Engine => DatabaseEngine.Sqlite;
+
+        private IDatabase Reached => gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
+
+        public Task<DatabaseFacts> Read(CancellationToken cancellation) => new DatabaseProbe(Reached, TestClock.Provider).Read(cancellation);
+
+        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
+            Query(Statement.Of(sql), view, cancellation);
+
+        public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation) =>
+            new ReadModel(Reached).Query(statement, view, cancellation);
+    }
+}

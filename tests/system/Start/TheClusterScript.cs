@@ -1,0 +1,84 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace NetworkBackend.Tests.Start;
+
+/// <summary>What deploy/cluster.sh refuses, before it starts anything. <c>RunningTheClusterScript</c> runs it.</summary>
+public sealed class TheClusterScript : IDisposable
+{
+    /// <summary>Never used, because each start is refused before.</summary>
+    private const string Database = "Host=/nowhere";
+
+    private readonly string folder = Directory.CreateTempSubdirectory("a cluster ").FullName;
+
+    public void Dispose() => Directory.Delete(folder, recursive: true);
+
+    [Theory]
+    [InlineData(0, "bash deploy/cluster.sh [--port", "--help")]
+    [InlineData(2, "Unknown option '--prot'; --help", "--prot", "1")]
+    [InlineData(2, "--data needs a value", "--data")]
+    [InlineData(2, "--data needs a value", "--data=")]
+    [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "http")]
+    [InlineData(2, "--port must be a number from 1024 to 65000", "--port=65535")]
+    [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "080")]
+    public async Task explains_its_options(int code, string sentence, params string[] switches)
+    {
+        await using var script = Server.Script("cluster.sh", switches);
+
+        Assert.Equal(code, await script.Ended());
+        Assert.Contains(sentence, script.Output + script.Errors, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("network.db", "has the SQLite database of deploy/run.sh")]
+    [InlineData("network.db", "has the SQLite database of deploy/run.sh", "--database", Database)]
+    [InlineData("journal.key", "has the secrets of another database")]
+    [InlineData("cluster/postgres/PG_VERSION", "has a cluster with its own PostgreSQL", "--database", Database)]
+    [InlineData("cluster/postgres/PG_VERSION", "needs PostgreSQL 99: install it")]
+    public async Task leaves_other_data_as_it_is(string file, string sentence, params string[] switches)
+    {
+        await Write(file, "99");
+
+        Assert.Contains(sentence, await Refusal("cluster.sh", switches), StringComparison.Ordinal);
+        Assert.Equal([Path.Combine(folder, file)], Directory.GetFiles(folder, "*", SearchOption.AllDirectories));
+    }
+
+    [Fact]
+    public async Task has_a_folder_that_the_run_script_leaves_alone()
+    {
+        await Write("cluster/postgres/PG_VERSION", "15");
+
+        Assert.Contains("is the data folder of a cluster", await Refusal("run.sh", ["--port", "0"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task says_what_to_install()
+    {
+        Assert.Contains("apt install postgresql", await Refusal("cluster.sh", [], new() { ["POSTGRES_BIN"] = folder }), StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFileSystemEntries(folder));
+    }
+
+    [Fact]
+    public async Task says_that_its_port_is_taken()
+    {
+        var port = Ports.Take();
+        using TcpListener other = new(IPAddress.Loopback, port);
+        other.Start();
+
+        var refusal = await Refusal("cluster.sh", [$"--port={port}", "--database", Database]);
+        Assert.Contains($"Port {port} on 127.0.0.1 is in use", refusal, StringComparison.Ordinal);
+    }
+
+    private async Task Write(string file, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(folder, file))!);
+        await File.WriteAllTextAsync(Path.Combine(folder, file), text);
+    }
+
+    private async Task<string> Refusal(string name, string[] switches, Dictionary<string, string>? environment = null)
+    {
+        await using var script = Server.Script(name, ["--data", folder, .. switches], environment);
+        Assert.Equal(1, await script.Ended());
+        return script.Errors;
+    }
+}

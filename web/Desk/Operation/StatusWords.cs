@@ -1,0 +1,67 @@
+using System.Globalization;
+using NetworkBackend.Monitoring;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Operation;
+
+/// <summary>The texts about the state of the installation.</summary>
+internal static class StatusWords
+{
+    extension(DeskWords words)
+    {
+        public string StateOfServers => words["Servere og database", "Tenarar og database"];
+        public string OnlyTheStatus => words[
+            "Sentre og nøkler kan ikke vises nå. Last siden på nytt om litt.", "Senter og nøklar kan ikkje visast no. Last sida på nytt om litt."];
+        public string DatabaseIsAway => words[
+            "Databasen svarer ikke. Ingen får lagret noe før den er tilbake.", "Databasen svarar ikkje. Ingen får lagra noko før han er tilbake."];
+        public string Outbox => words["Utboks", "Utboks"];
+        public string NothingInOutbox => words["Ingen meldinger venter.", "Ingen meldingar ventar."];
+        public string LastBackup => words["Siste kopi", "Siste kopi"];
+        public string NoBackup => words["Serveren har ikke tatt noen sikkerhetskopi.", "Tenaren har ikkje teke nokon tryggingskopi."];
+        public string NotKnownNow => words["Ukjent akkurat nå.", "Ukjent akkurat no."];
+        public string GrainsByType => words["Grains i minnet, etter type", "Grains i minnet, etter type"];
+        public string OrleansDashboard => words["Åpne Orleans-dashbordet", "Opne Orleans-dashbordet"];
+        public string SiloWithoutDashboard => words[
+            "Orleans-dashbordet virker når alle siloene er startet med --dashboard.", "Orleans-dashbordet verkar når alle siloane er starta med --dashboard."];
+
+        public string SilosThatRespond(int active, int all) => words[
+            $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.", $"{active} av {all} siloar svarar. Dei som svarar, tek over arbeidet."];
+
+        public string VersionAndStart(string version, string started) => words[$"Versjon {version}, startet {started}", $"Versjon {version}, starta {started}"];
+
+        public string WaitingInOutbox(long messages, string oldest) => messages == 1
+            ? words[$"1 melding har ventet siden {oldest}.", $"1 melding har venta sidan {oldest}."]
+            : words[$"{messages} meldinger venter, den eldste siden {oldest}.", $"{messages} meldingar ventar, den eldste sidan {oldest}."];
+
+        public string StateOf(SiloState state) => state switch
+        {
+            SiloState.Active => words["I drift", "I drift"],
+            SiloState.Joining => words["Starter", "Startar"],
+            SiloState.Unresponsive => words["Svarer ikke", "Svarar ikkje"],
+            SiloState.Stopping => words["Stopper", "Stoppar"],
+            _ => words["Ute av drift", "Ute av drift"],
+        };
+
+        public string StateOf(MailState state) => state switch
+        {
+            MailState.Off => words.HasNoMail,
+            MailState.Working => words.HasMail,
+            MailState.Failing => words["Ingen e-post kommer ut.", "Ingen e-post kjem ut."],
+            _ => words.NotKnownNow,
+        };
+
+        public string DatabaseOf(DatabaseEngine engine, DatabaseFacts? facts)
+        {
+            var name = engine == DatabaseEngine.Sqlite ? "SQLite" : "PostgreSQL";
+            if (facts is null)
+            {
+                return words[$"{name} svarer ikke.", $"{name} svarar ikkje."];
+            }
+
+            var (size, time) = (RoundedUp(facts.Bytes / 1e6), RoundedUp(facts.RoundTrip.TotalMilliseconds));
+            return words[$"{name} {facts.Version}, {size} MB, svarer på {time} ms.", $"{name} {facts.Version}, {size} MB, svarar på {time} ms."];
+        }
+    }
+
+    private static string RoundedUp(double number) => Math.Ceiling(number).ToString(CultureInfo.InvariantCulture);
+}
