@@ -1,21 +1,23 @@
 using System.Globalization;
+using System.Security.Cryptography;
 
 namespace NetworkBackend.Monitoring;
 
 /// <summary>
-/// A silo's version and start, as its name in the cluster: <c>0.5.0_20261103T090000Z</c>. Every silo has the names of all others in memory, so both are known
-/// also of a silo that is dead, and without the database.
+/// A silo's version and start, as its name in the cluster: <c>0.5.0_20261103T090000Z_3f2a1</c>. Every silo has the names of all others in memory, so both are
+/// known also of a silo that is dead, and without the database.
 /// </summary>
 internal static class SiloLabel
 {
     private const string Time = "yyyyMMdd'T'HHmmss'Z'";
 
-    /// <summary>The name of a silo of this release.</summary>
-    public static string Of(DateTimeOffset started) =>
-        $"{typeof(SiloLabel).Assembly.GetName().Version!.ToString(3)}_{started.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture)}";
+    /// <summary>A new name for a silo of this release. Its random end tells silos apart that start in the same second.</summary>
+    public static string Of(DateTimeOffset started) => string.Join(
+        '_', typeof(SiloLabel).Assembly.GetName().Version!.ToString(3), started.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture),
+        RandomNumberGenerator.GetHexString(5, lowercase: true));
 
     /// <summary>Both are null for the random names of releases before 0.5.0.</summary>
-    public static (string? Version, DateTimeOffset? Started) Read(string? name) => name?.Split('_') is [var version, var time]
+    public static (string? Version, DateTimeOffset? Started) Read(string? name) => name?.Split('_') is [var version, var time, _]
         && DateTimeOffset.TryParseExact(time, Time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var started)
             ? (version, started) : (null, null);
 }

@@ -120,7 +120,9 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             Assert.Equal(200, visitor.Status);
             Assert.Contains("Databasen svarer ikke.", visitor.Text, StringComparison.Ordinal);
             Assert.Contains("I drift", visitor.Text, StringComparison.Ordinal);
-            Assert.Equal(503, (await gateway.Public.Get("/drift")).Status);
+
+            using var ofStranger = await gateway.Public.Http.GetAsync("/drift");
+            Assert.Equal(503, (int)ofStranger.StatusCode);
         }
         finally
         {
