@@ -112,29 +112,27 @@ is_ready() {
   esac
 }
 
-sign_in_code() { sed -n 's/^Sign in .*kode=\([^ ]*\).*/\1/p' "$home/silo-1.out"; }
-
 describe() {
-  local name site="http://localhost:${ports[gateway-1]}"
+  local name code site="http://localhost:${ports[gateway-1]}"
+  code=$(sed -n 's/^Sign in .*kode=\([^ ]*\).*/\1/p' "$home/silo-1.out")
   echo
   for name in gateway-1 gateway-2; do printf '%-17s %-25s process %s\n' "$name" "http://127.0.0.1:${ports[$name]}" "${pids[$name]}"; done
   for name in silo-1 silo-2 silo-3; do printf '%-17s %-25s process %s\n' "$name" "127.0.0.1:${ports[$name-silos]}" "${pids[$name]}"; done
   if [ -n "${pids[postgres]:-}" ]; then printf '%-17s %-25s process %s\n' postgres "127.0.0.1:${ports[postgres]}" "${pids[postgres]}"; fi
+  echo
+  grep -E "^(Database|Operator's key|Demo network)" "$home/silo-1.out"
   cat <<TEXT
-
-$(grep -E "^(Database|Operator's key|Demo network)" "$home/silo-1.out")
 Logs              $home/*.log
-Sign in           $site/logg-inn?kode=$(sign_in_code)  (once, within a day)
+Sign in           $site/logg-inn?kode=$code  (once, within a day)
 
 Sign in, and watch the silos at $site/drift. Then, in another terminal:
 
-$(printf '  %-22s %s\n' \
+TEXT
+  printf '  %-22s %s\n' \
     "kill -9 ${pids[silo-2]}" "ends silo-2; the others take over, and the site goes on" \
     "kill -STOP ${pids[silo-3]}" "makes silo-3 hang; it is declared dead, and ends itself after kill -CONT ${pids[silo-3]}" \
-    "kill -USR1 $$" "starts every process again that has ended")
-
-The cluster is running. Ctrl-C stops it.
-TEXT
+    "kill -USR1 $$" "starts every process again that has ended"
+  printf '\nThe cluster is running. Ctrl-C stops it.\n'
 }
 
 check_folder

@@ -63,7 +63,7 @@ SQL
 
 # Creates the database if there is none, and writes its connection string into $home/database.
 prepare_postgres() {
-  local owner=''
+  local owner='' group
   if [ "$(id -u)" = 0 ]; then
     if [ -d "$home/postgres" ]; then owner=$(stat -c %U "$home/postgres"); fi
     if [ "${owner:-root}" = root ] || ! id "$owner" >/dev/null 2>&1; then
@@ -72,7 +72,8 @@ prepare_postgres() {
       # A copy that root has made.
       if [ -d "$home/postgres" ]; then chown -R "$owner:" "$home/postgres"; fi
     fi
-    as_postgres=(--reuid "$(id -u "$owner")" --regid "$(id -g "$owner")" --clear-groups)
+    group=$(id -g "$owner")
+    as_postgres=(--reuid "$owner" --regid "$group" --clear-groups)
   fi
   [ -d "$home/postgres" ] || create_postgres "$owner"
   [ -s "$home/database-password" ] || refuse "'$home/database-password' is missing: put it back, or choose another folder with --data."

@@ -134,6 +134,7 @@ stop_all() {
   return 0
 }
 
+# From here on, a command has at most one $(…): bash 5.2 fails with a syntax error if it handles a signal between two.
 stop_on_signals() {
   trap stop_all EXIT
   trap 'exit 0' INT TERM HUP QUIT PIPE

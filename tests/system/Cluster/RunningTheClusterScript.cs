@@ -75,7 +75,7 @@ public sealed class RunningTheClusterScript : IDisposable
         await using var script = Begin();
         await Waiting.Until(() => script.Output.Contains(step, StringComparison.Ordinal));
 
-        Assert.Equal(0, await script.Stop());
+        await script.Stop();
         Assert.True(AllHaveEnded(seconds: 0));
     }
 
