@@ -43,8 +43,9 @@ if ! [[ $port =~ ^(0|[1-9][0-9]{3,4})$ ]] || ((port > 65000 || (port > 0 && port
   exit 2
 fi
 
-# The environment may describe a real server. Its place, its role and its secrets are not those of this cluster.
-unset NETWORK_{DATABASE,JOURNAL_KEY,KEYS_SECRET}{,_FILE} NETWORK_{DATA,PORT,BIND,ROLE,ADVERTISE,SILOS,SETTINGS,TLS_CERTIFICATE,TLS_KEY,PUBLIC_ADDRESS}
+# The environment may describe a real server. Its place and role are not those of this cluster, and its secrets belong to its database.
+unset NETWORK_{DATABASE,DATABASE_FILE,DATA,PORT,BIND,ROLE,ADVERTISE,SILOS,SETTINGS,TLS_CERTIFICATE,TLS_KEY,PUBLIC_ADDRESS}
+[ -n "$database" ] || unset NETWORK_{JOURNAL_KEY,KEYS_SECRET}{,_FILE}
 
 # The first silo uses the data folder itself, so that the secrets are where run.sh and backup.sh have them. Everything else is in its folder "cluster".
 data=$(realpath -m -- "$data")
@@ -98,7 +99,11 @@ start() {
       return
       ;;
     silo-1) options+=(--data "$data" "${empty[@]}") ;;
-    silo-*) options+=(--data "$home/$name" --empty --journal-key-file "$data/journal.key" --keys-secret-file "$data/keys.secret") ;;
+    silo-*)
+      options+=(--data "$home/$name" --empty)
+      [ -n "${NETWORK_JOURNAL_KEY:-}${NETWORK_JOURNAL_KEY_FILE:-}" ] || options+=(--journal-key-file "$data/journal.key")
+      [ -n "${NETWORK_KEYS_SECRET:-}${NETWORK_KEYS_SECRET_FILE:-}" ] || options+=(--keys-secret-file "$data/keys.secret")
+      ;;
   esac
   NETWORK_DATABASE=$database launch "$name" TERM dotnet "$program" "${options[@]}" --role silo \
     --advertise 127.0.0.1 --silo-port "${ports[$name-silos]}" --gateway-port "${ports[$name-gateways]}"

@@ -15,14 +15,12 @@ internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : 
     /// <summary>An outage is a result here. Other exceptions are bugs, and pass.</summary>
     public async Task<(bool HasResponded, T? Value)> Ask<T>(Func<CancellationToken, Task<T>> ask, CancellationToken cancellation)
     {
-        using CancellationTokenSource timeout = new(limit.Longest, clock);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         try
         {
-            // A part that hangs does not react to the token either, and may fail long after this has returned.
-            var asked = ask(either.Token);
+            // The question is left to its own time limit. Cancelling a query blocks the thread until PostgreSQL responds, which one that hangs does not.
+            var asked = ask(CancellationToken.None);
             asked.Ignore();
-            return (true, await asked.WaitAsync(either.Token));
+            return (true, await asked.WaitAsync(limit.Longest, clock, cancellation));
         }
         catch (Exception e) when (e is StorageException or OrleansException or TimeoutException or OperationCanceledException)
         {

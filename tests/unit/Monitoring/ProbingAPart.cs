@@ -8,8 +8,12 @@ public class ProbingAPart
     private static readonly Task<string> hanging = new TaskCompletionSource<string>().Task;
 
     [Fact]
-    public async Task gives_up_on_one_that_hangs_and_ignores_its_token() =>
-        Assert.Equal((false, null), await new StatusProbes(new(TimeSpan.FromMilliseconds(1)), TimeProvider.System).Ask(_ => hanging, CancellationToken.None));
+    public async Task gives_up_on_one_that_hangs_without_cancelling_it()
+    {
+        StatusProbes impatient = new(new(TimeSpan.FromMilliseconds(1)), TimeProvider.System);
+
+        Assert.Equal((false, null), await impatient.Ask(token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging, CancellationToken.None));
+    }
 
     [Fact]
     public async Task reports_a_silo_that_is_gone() =>
