@@ -40,7 +40,8 @@ internal sealed class ClusterCensus(IClusterMembershipService membership, IClust
             return null;
         }
 
-        var (_, statistics) = await probes.Ask(_ => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress]), cancellation);
+        var (_, statistics) = await probes.Ask(
+            token => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress], token), cancellation);
         return statistics?.Select(Named).OfType<GrainCount>().ToArray();
     }
 

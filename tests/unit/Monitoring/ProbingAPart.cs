@@ -4,13 +4,13 @@ namespace NetworkBackend.Tests.Monitoring;
 
 public class ProbingAPart
 {
-    private static readonly StatusProbes patient = new(new(Timeout.InfiniteTimeSpan), TimeProvider.System);
+    private static readonly StatusProbes patient = new(new(Timeout.InfiniteTimeSpan), TestClock.Provider);
     private static readonly Task<string> hanging = new TaskCompletionSource<string>().Task;
 
     [Fact]
     public async Task gives_up_on_one_that_hangs_without_cancelling_it()
     {
-        StatusProbes impatient = new(new(TimeSpan.FromMilliseconds(1)), TimeProvider.System);
+        StatusProbes impatient = new(new(TimeSpan.FromMilliseconds(1)), TestClock.Provider);
 
         Assert.Equal((false, null), await impatient.Ask(token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging, CancellationToken.None));
     }

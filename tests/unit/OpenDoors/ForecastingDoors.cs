@@ -4,7 +4,6 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Outages;
 using NetworkBackend.Web.Words;
-using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Tests.OpenDoors;
 

@@ -22,7 +22,9 @@ internal sealed class Reachable
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of a refusal is no refusal.
-    private static readonly string[] left = ["DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals)];
+    private static readonly string[] left =
+        ["DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals), "OutagePages.Await"];
+
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
     private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies = [];
 
