@@ -18,6 +18,9 @@ internal sealed class CommitQueue : IAsyncDisposable
     private const int RememberedStreams = 20_000;
     private static readonly TimeSpan mostToWait = TimeSpan.FromMicroseconds(250);
 
+    /// <summary>One second, in ticks of the stopwatch. After a longer pause, another silo may well have appended.</summary>
+    private static readonly long busyFor = Stopwatch.Frequency;
+
     /// <summary>
     /// More than this waits only if the database cannot keep up. Further items are refused at once, because their callers would not wait that long.
     /// </summary>
@@ -34,11 +37,8 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// <summary>False if the last append of this process found that another one had appended before it.</summary>
     private bool isOnlyWriter;
 
-    /// <summary>
-    /// True if the next batch may be sent without reading its basis. Only right after a commit: an idle connection may be broken, and after a batch that
-    /// was sent with its commit nobody knows whether it can be repeated.
-    /// </summary>
-    private bool mayAssume;
+    /// <summary>Until this timestamp, the next batch is sent without reading its basis.</summary>
+    private long assumesUntil;
 
     public CommitQueue(IDatabase database, JournalKey key, DatabaseClaim claim, Diagnostics diagnostics)
     {
@@ -161,12 +161,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         {
             FailurePoint.Reach("before-transaction", items.Any(it => it is AppendItem { Request.IsWithoutEvents: false }));
             var taken = items.Count;
-            var (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, mayGrow, session));
-            if (outcome.Failed is { IsOvertaken: true })
-            {
-                (commit, outcome) = await database.WriteWithRetry(session => Attempt(items, mayGrow, session));
-            }
-
+            var (commit, outcome) = await CommitAssuming(items) ?? await database.WriteWithRetry(session => ReadAndCommit(items, mayGrow, session));
             foreach (var late in Spans(items.Skip(taken)))
             {
                 span?.AddLink(new(late));
@@ -181,7 +176,7 @@ internal sealed class CommitQueue : IAsyncDisposable
 
             commit.Remember(heads, claim.Known);
             isOnlyWriter = commit.Basis.End is null ? isOnlyWriter : !commit.Basis.FoundOthers;
-            mayAssume = isOnlyWriter && waiting.Reader.Count > 0;
+            assumesUntil = !isOnlyWriter ? 0 : waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
             for (var i = 0; i < items.Count; i++)
             {
                 items[i].Finish(outcome.Results[i]);
@@ -205,20 +200,50 @@ internal sealed class CommitQueue : IAsyncDisposable
         }
     }
 
-    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt. Only the first one may assume.</summary>
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Attempt(List<WriteItem> items, bool mayGrow, ISession session)
+    /// <summary>Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is written.</summary>
+    /// <exception cref="StorageException">The database is unavailable, or the outcome is unknown.</exception>
+    private async Task<(BatchCommit Commit, BatchCommit.Outcome Outcome)?> CommitAssuming(List<WriteItem> items)
     {
-        var basis = mayAssume ? BatchBasis.Assume(items, heads, claim) : null;
-        mayAssume = false;
+        var basis = Stopwatch.GetTimestamp() < assumesUntil ? BatchBasis.Assume(items, heads, claim) : null;
+        assumesUntil = 0;
         if (basis is null)
         {
-            basis = await BatchBasis.Read(session, items, heads, claim);
-            if (mayGrow && basis.End is not null)
-            {
-                TakeWaiting(items, basis.TryAdd);
-            }
+            return null;
         }
 
+        var attempts = 0;
+        var (commit, outcome) = await database.WriteWithRetry(session =>
+        {
+            // Only one attempt can find that the log ends as assumed.
+            attempts++;
+            session.AllowRepeat();
+            return Commit(items, basis, session);
+        });
+
+        // What overtook a second attempt can be the first one.
+        return outcome.Failed is not { IsOvertaken: true } ? (commit, outcome) : attempts == 1 ? null : throw Fault.Unavailable.ToException();
+    }
+
+    /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> ReadAndCommit(List<WriteItem> items, bool mayGrow, ISession session)
+    {
+        var basis = await BatchBasis.Read(session, items, heads, claim);
+        if (mayGrow && basis.End is not null)
+        {
+            TakeWaiting(items, basis.TryAdd);
+        }
+
+        // These read nothing, so a connection that broke while it was idle shows only with their commit.
+        if (items.TrueForAll(it => it is StatementItem))
+        {
+            session.AllowRepeat();
+        }
+
+        return await Commit(items, basis, session);
+    }
+
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Commit(List<WriteItem> items, BatchBasis basis, ISession session)
+    {
         BatchCommit commit = new(items, basis, key.Bytes, database.Inserts);
         return (commit, await commit.Run(session));
     }

@@ -40,7 +40,7 @@ internal sealed class AppendItem(AppendRequest request) : WriteItem
     public AppendRequest Request => request;
 }
 
-/// <summary>A single statement that joins a commit.</summary>
+/// <summary>A single statement that joins a commit. It must be safe to repeat.</summary>
 internal sealed class StatementItem(Statement statement) : WriteItem
 {
     public Statement Statement => statement;

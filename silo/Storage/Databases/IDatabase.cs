@@ -79,6 +79,11 @@ internal interface IProcessLock : IAsyncDisposable
 /// <summary>A transaction. On SQLite, every call is complete when it returns.</summary>
 internal interface ISession
 {
+    /// <summary>Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was sent.</summary>
+    void AllowRepeat()
+    {
+    }
+
     /// <summary>Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.</summary>
     /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
     /// <exception cref="StorageException">The database is unavailable; the transaction can only be rolled back.</exception>

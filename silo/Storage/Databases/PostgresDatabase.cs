@@ -132,11 +132,11 @@ internal sealed partial class PostgresDatabase : IDatabase
             var (fault, state) = (PostgresDialect.ToFault(error), (error as PostgresException)?.SqlState);
 
             // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
-            var isRolledBack = session is not { MayHaveCommitted: true } || state == IdleInTransaction;
+            var canBeRepeated = session is not { CanBeRepeated: false } || state == IdleInTransaction;
             var hasFreedLock = state == PostgresErrorCodes.LockNotAvailable && await EndStalledSessions();
 
             // After any other time-out, a second attempt would only keep all waiting writes twice as long.
-            var willRetry = mayRetry && isRolledBack && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
+            var willRetry = mayRetry && canBeRepeated && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
             Recover(writers, error);
             return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);

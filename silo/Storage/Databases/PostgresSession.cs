@@ -23,9 +23,10 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
 
     private Task? committing;
     private bool hasFailedBeforeCommit;
+    private bool isRepeatAllowed;
 
-    /// <summary>False as long as PostgreSQL cannot have committed the transaction.</summary>
-    public bool MayHaveCommitted => committing is not null && !hasFailedBeforeCommit;
+    /// <summary>True as long as PostgreSQL cannot have committed the transaction, or if a second one would do no harm.</summary>
+    public bool CanBeRepeated => committing is null || hasFailedBeforeCommit || isRepeatAllowed;
 
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
     public static async Task<PostgresSession> Begin(NpgsqlDataSource writers, bool hasNoTimeLimit, PostgresLock? held)
@@ -41,6 +42,8 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
             throw;
         }
     }
+
+    public void AllowRepeat() => isRepeatAllowed = true;
 
     public async ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
-/// <summary>Passes connections on to PostgreSQL, and counts the round trips: each ends with the protocol's Sync message.</summary>
+/// <summary>Relays connections to PostgreSQL, and counts round trips: each ends with the protocol's Sync message. It can also cut one.</summary>
 internal sealed class CountingRelay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -13,6 +13,8 @@ internal sealed class CountingRelay : IAsyncDisposable
     private readonly NpgsqlConnectionStringBuilder _server;
     private readonly Task _accepting;
     private int _roundTrips;
+    private byte[]? _marker;
+    private bool _cutsAfterCommit;
 
     public CountingRelay(string connection)
     {
@@ -29,6 +31,9 @@ internal sealed class CountingRelay : IAsyncDisposable
 
     /// <summary>The round trips since the last call.</summary>
     public int TakeCount() => Interlocked.Exchange(ref _roundTrips, 0);
+
+    /// <summary>Breaks the connection that first sends these bytes: at once, or when PostgreSQL has carried out the round trip and begins to respond.</summary>
+    public void CutAt(byte[] marker, bool afterCommit) => (_marker, _cutsAfterCommit) = (marker, afterCommit);
 
     public async ValueTask DisposeAsync()
     {
@@ -52,10 +57,20 @@ internal sealed class CountingRelay : IAsyncDisposable
         using TcpClient server = new() { NoDelay = true };
         client.NoDelay = true;
         await server.ConnectAsync(_server.Host!, _server.Port, over);
-        await Task.WhenAny(Send(client.GetStream(), server.GetStream(), over), server.GetStream().CopyToAsync(client.GetStream(), over));
+        TaskCompletionSource marked = new();
+        await Task.WhenAny(Send(client.GetStream(), server.GetStream(), marked, over), Receive(server.GetStream(), client.GetStream(), marked.Task, over));
     }
 
-    private async Task Send(Stream from, Stream to, CancellationToken over)
+    private static async Task Receive(Stream from, Stream to, Task marked, CancellationToken over)
+    {
+        var buffer = new byte[64 * 1024];
+        while (await from.ReadAsync(buffer, over) is > 0 and var read && !marked.IsCompleted)
+        {
+            await to.WriteAsync(buffer.AsMemory(0, read), over);
+        }
+    }
+
+    private async Task Send(Stream from, Stream to, TaskCompletionSource marked, CancellationToken over)
     {
         var head = new byte[5];
         while (true)
@@ -66,6 +81,16 @@ internal sealed class CountingRelay : IAsyncDisposable
             head.CopyTo(message, 0);
             await from.ReadExactlyAsync(message.AsMemory(head.Length), over);
             Interlocked.Add(ref _roundTrips, head[0] == 'S' ? 1 : 0);
+            if (_marker is { } marker && message.AsSpan().IndexOf(marker) >= 0)
+            {
+                _marker = null;
+                marked.SetResult();
+                if (!_cutsAfterCommit)
+                {
+                    return;
+                }
+            }
+
             await to.WriteAsync(message, over);
         }
     }

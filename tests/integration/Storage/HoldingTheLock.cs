@@ -19,8 +19,9 @@ public class HoldingTheLock
         await using CountingRelay relay = new(database.Options.Database!);
         await using var one = await Open(database.Options with { Database = relay.Connection });
         await using var other = await Open(database);
-        await one.Append(Published(1));
         await other.Append(Published(2));
+        await one.Append(Published(1));
+        await other.Append(Published(3));
         relay.TakeCount();
 
         Assert.IsType<AppendResult.Appended>(await one.Append(Published(2, expected: 1)));
@@ -35,14 +36,16 @@ public class HoldingTheLock
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.Database!);
         await using var one = await Open(database.Options with { Database = relay.Connection });
+        await using var other = await Open(database);
+        await other.Append(Published(-1));
         await one.Append(Published(0));
         relay.TakeCount();
 
         var results = await Task.WhenAll(await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch + 10).Select(it => Published(it))]));
 
         Assert.Equal(3, relay.TakeCount());
-        Assert.Equal(Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 1)), results);
-        Assert.Equal([2, 20, 2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1"));
+        Assert.Equal(Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 3)), results);
+        Assert.Equal([2, 2, 20, 2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1"));
         Assert.Null((await one.Verify()).Break);
     }
 
@@ -62,6 +65,25 @@ public class HoldingTheLock
         Assert.IsType<AppendResult.Appended>(await results[^2]);
         await Assert.ThrowsAsync<StorageException>(() => results[^1]);
         Assert.Equal([2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal"));
+    }
+
+    [PostgresTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task writes_a_batch_that_was_sent_without_reading_once_if_its_connection_breaks(bool isCommitted)
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using CountingRelay relay = new(database.Options.Database!);
+        await using var one = await Open(database.Options with { Database = relay.Connection });
+        relay.CutAt("the last one"u8.ToArray(), afterCommit: isCommitted);
+
+        // Without a command and an expected version, only the basis keeps it from being written twice.
+        var last = Request(Feed, AppendRequest.AnyVersion) with { Shared = [new(Feed, "the last one", "{}", Caller.System, _ => [])] };
+        var result = (await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch).Select(it => Published(it)), last]))[^1];
+
+        Assert.Equal(isCommitted, await Record.ExceptionAsync(() => result) is StorageException);
+        Assert.Single(await one.Read(Feed), it => it.Type == "the last one");
+        Assert.Null((await one.Verify()).Break);
     }
 
     [Theory, OnDatabases]
