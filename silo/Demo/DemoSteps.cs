@@ -15,6 +15,7 @@ internal static class DemoSteps
 
     public static void Check<T>(Outcome<T> outcome)
     {
+        StartRetry.ThrowIfStillRunning(outcome.Refusal);
         if (!outcome.Succeeded)
         {
             throw new SiloRefusedException($"The demo network could not be loaded: {outcome.Refusal.Detail}");

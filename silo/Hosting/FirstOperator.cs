@@ -39,6 +39,7 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
         PrivateFile.Write(File, secrets.For(id, command.Id));
         var issued = await grains.ApiKey(id).Issue(
             command, new(id == First ? "First operator" : "Operator, issued by a start", null, Role.Operator, null, [], null), cancellation);
+        StartRetry.ThrowIfStillRunning(issued.Refusal);
         _unfinished = null;
         if (!issued.Succeeded)
         {

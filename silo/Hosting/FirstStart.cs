@@ -8,7 +8,7 @@ namespace NetworkBackend.Silo.Hosting;
 /// loading the demo network; nobody can write without a key. Each step is safe to repeat, and to run on several silos at once.
 /// </summary>
 internal sealed class FirstStart(
-    IGrainFactory grains, FirstOperator firstOperator, DemoNetwork demo, DemoLock demoLock, Identities identities, RepeatedErasures erasures,
+    IGrainFactory grains, FirstOperator firstOperator, DemoNetwork demo, SetUpLock setUpLock, Identities identities, RepeatedErasures erasures,
     StartRetry retry, SiloSettings settings)
 {
     /// <summary>Delivers the outbox and missed deadlines of an earlier process.</summary>
@@ -22,18 +22,18 @@ internal sealed class FirstStart(
     /// <summary>Loads the demo network if needed, and starts the grains that call other servers.</summary>
     public async Task<SiloStarted> Finish(bool loadDemo, CancellationToken cancellation)
     {
-        await (loadDemo ? LoadDemo(cancellation) : retry.Run(firstOperator.Ensure, cancellation));
+        await (await retry.Run(firstOperator.IsIssued, cancellation) ? retry.Run(firstOperator.Ensure, cancellation) : SetUp(loadDemo, cancellation));
 
         // Last: a start that may still be refused must not call other servers.
         await Run([grains.Poller.Start, grains.Mailer.Start, grains.HearingWatch.Start, grains.Hub.Start, grains.Dispatcher.Start], cancellation);
         return new(firstOperator.File, loadDemo, settings.SignInLink ? await retry.Run(firstOperator.Link, cancellation) : null);
     }
 
-    /// <summary>The key is issued under the lock, because it tells the silos that have waited that nothing is left to load.</summary>
-    private async Task LoadDemo(CancellationToken cancellation)
+    /// <summary>The key is issued under the lock: only one silo may have its file, and it tells those that have waited that nothing is left to load.</summary>
+    private async Task SetUp(bool loadDemo, CancellationToken cancellation)
     {
-        await using var held = await retry.Run(demoLock.Take, cancellation);
-        if (!await retry.Run(firstOperator.IsIssued, cancellation))
+        await using var held = await retry.Run(setUpLock.Take, cancellation);
+        if (loadDemo && !await retry.Run(firstOperator.IsIssued, cancellation))
         {
             await retry.Run(token => demo.Load(settings.DemoFile!, token), cancellation);
         }

@@ -108,7 +108,7 @@ public static class NetworkSilo
         builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));
         builder.Services.AddSingleton(MailServer.Of(settings.Offline ? null : settings.Smtp, settings.PublicAddress));
         builder.Services.AddSingleton<ClusterJoinDelay>().AddSingleton<FirstOperator>().AddSingleton<DemoNetwork>().AddSingleton<DemoPictures>()
-            .AddSingleton<DemoFiles>().AddSingleton<DemoLock>().AddSingleton<StartRetry>()
+            .AddSingleton<DemoFiles>().AddSingleton<SetUpLock>().AddSingleton<StartRetry>()
             .AddSingleton<DemoConsultations>().AddSingleton<DemoActivities>().AddSingleton<DemoOfferings>()
             .AddSingleton<RepeatedErasures>().AddSingleton<FirstStart>();
         builder.Services.AddHostedService<ClaimWatch>().AddHostedService<SecretsWatch>().AddSingleton<FormerColleagues>()

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Hosting;
 
@@ -54,6 +56,16 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
 
             // Nothing signals when the cluster has settled.
             await Task.Delay(Between, clock, cancellation);
+        }
+    }
+
+    /// <summary>A step that is repeated after a time-out can meet its own command, which is no reason to give up.</summary>
+    /// <exception cref="StorageException">It has.</exception>
+    public static void ThrowIfStillRunning(Refusal? refusal)
+    {
+        if (refusal?.Code == CommonRefusals.InProgress.Code)
+        {
+            throw StorageException.Contended();
         }
     }
 

@@ -34,6 +34,17 @@ public class StartingAllAtOnce
         Assert.DoesNotContain(silos, it => cluster.Silo(it).HasExited);
     }
 
+    [PostgresFact]
+    public async Task leaves_the_operators_key_with_one_silo_also_without_the_demo_network()
+    {
+        await using var cluster = await Cluster.Begin(silos.Length);
+
+        await Task.WhenAll(silos.Select(cluster.Start));
+
+        Assert.Single(silos, it => File.Exists(cluster.Silo(it).KeyFile));
+        Assert.DoesNotContain(silos, it => cluster.Silo(it).HasExited);
+    }
+
     private static async Task<string[]> Centres(Cluster cluster) =>
         [.. (await cluster.Operator.GetFromJsonAsync<JsonElement>("/v1/centres")).GetProperty("items").EnumerateArray().Select(it => it.ToString())];
 }
