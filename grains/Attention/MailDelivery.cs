@@ -17,7 +17,7 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
     private const int TooMany = 5;
     private static readonly TimeSpan moment = TimeSpan.FromMinutes(1);
 
-    /// <summary>If the messages to so many people fail, and none arrives between them, the cause is hardly their addresses.</summary>
+    /// <summary>If new messages to so many people fail, and none arrives between them, the cause is hardly their addresses.</summary>
     private const int ManyRecipients = 3;
 
     private readonly ConcurrentDictionary<string, bool> _failedSinceLastArrival = [];
@@ -181,13 +181,9 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
             case MailFault.Message when MailSchedule.AfterAttempts(mail.Attempts + 1) is { } wait:
                 await queue.TryLater(mail, now + wait, CancellationToken.None);
                 NotSent(e.Message, now + wait);
-                if (_failedSinceLastArrival.Count >= ManyRecipients - 1 && !_failedSinceLastArrival.ContainsKey(mail.Recipient))
+                if (mail.Attempts == 0 && _failedSinceLastArrival.TryAdd(mail.Recipient, true) && _failedSinceLastArrival.Count >= ManyRecipients)
                 {
                     Trouble = new(Trouble?.Since ?? now, e.Message);
-                }
-                else
-                {
-                    _failedSinceLastArrival[mail.Recipient] = true;
                 }
 
                 if (++_refusals >= TooMany)

@@ -69,15 +69,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         var programs = await Programs(database, cancellation);
         var (own, others) = ArchiveContents.Divide(await Contents(programs, Path.Combine(backup, BackupFiles.Postgres)));
         await database.Run($"CREATE TABLE IF NOT EXISTS {StartObstacle.Restoring} (one integer)");
-        using TemporaryFile list = new(own);
-        await programs.Run("pg_restore",
-            ["--no-password", "--single-transaction", "--exit-on-error", "--no-owner", "--no-privileges", $"--dbname={PostgresEmpty.Name(options)}",
-            $"--use-list={list.Path}", Path.Combine(backup, BackupFiles.Postgres)]);
-        if (others.Length > 0)
-        {
-            say($"The server does not need these parts of the backup, and has left them out: {string.Join(", ", others)}.");
-        }
-
+        await RestoreArchive(programs, Path.Combine(backup, BackupFiles.Postgres), own, others, say);
         await PostgresFiles.Load(database.Source, Path.Combine(backup, BackupFiles.PostgresFiles), cancellation);
 
         var name = Guid.NewGuid().ToString("N");
@@ -92,6 +84,27 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             await session.Commit();
             return true;
         });
+    }
+
+    /// <summary>Restores the server's own objects in one transaction, or everything if they need the others.</summary>
+    private async Task RestoreArchive(PostgresPrograms programs, string archive, string[] own, string[] others, Action<string> say)
+    {
+        string[] arguments =
+            ["--no-password", "--single-transaction", "--exit-on-error", "--no-owner", "--no-privileges", $"--dbname={PostgresEmpty.Name(options)}"];
+        using TemporaryFile list = new(own);
+        try
+        {
+            await programs.Run("pg_restore", [.. arguments, $"--use-list={list.Path}", archive]);
+            if (others.Length > 0)
+            {
+                say($"The server does not need these parts of the backup, and has left them out: {string.Join(", ", others)}.");
+            }
+        }
+        catch (StartRefusedException) when (others.Length > 0)
+        {
+            // An administrator can have added an index, view or trigger that uses one of them.
+            await programs.Run("pg_restore", [.. arguments, archive]);
+        }
     }
 
     private static PostgresDatabase Reach(StorageOptions options) => new(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
