@@ -9,7 +9,8 @@ using NetworkBackend.Web.Outages;
 namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>Answers with the doors from this gateway's copy if the real page fails or hangs. Thread-safe.</summary>
-internal sealed class OutagePages(DoorCopyKeeper keeper, OutageProbe probe, CopiedPages pages, GatewayOptions options, TimeProvider clock) : ISingleton
+internal sealed partial class OutagePages(
+    DoorCopyKeeper keeper, OutageProbe probe, CopiedPages pages, GatewayOptions options, TimeProvider clock, ILogger<OutagePages> log) : ISingleton
 {
     /// <summary>A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has about ten statements.</summary>
     private const int RoundTripsOfAPage = 16;
@@ -39,6 +40,7 @@ internal sealed class OutagePages(DoorCopyKeeper keeper, OutageProbe probe, Copi
         {
             if (!await Comes(real, started, wasRendered[kind]))
             {
+                _ = Observe(real);
                 await waiting.CancelAsync();
                 return null;
             }
@@ -92,4 +94,17 @@ internal sealed class OutagePages(DoorCopyKeeper keeper, OutageProbe probe, Copi
             }
         }
     }
+
+    /// <summary>Nobody waits for this page any more, but a bug in it must still be logged.</summary>
+    private async Task Observe(Task abandoned)
+    {
+        await abandoned.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (abandoned.Exception?.InnerException is { } failure && ExceptionMiddleware.Of(failure).Status != StatusCodes.Status503ServiceUnavailable)
+        {
+            FailedLate(failure);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A page failed after the copy of the doors had answered for it")]
+    private partial void FailedLate(Exception error);
 }

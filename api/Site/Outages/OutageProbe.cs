@@ -32,6 +32,7 @@ internal sealed partial class OutageProbe(SiteDirectory directory, GatewayOption
             if (call.IsCompleted && result.IsCompleted)
             {
                 var started = Call();
+                started.Ignore(); // it can fail after its result was given up
                 (call, result) = (started, InTime(started));
             }
 
