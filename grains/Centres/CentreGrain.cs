@@ -13,7 +13,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
 
-[GrainType("centre")]
+/// <summary>Beside the updates, because each of them asks whether its centre is closed.</summary>
+[GrainType("centre"), OnOldestSilo]
 internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, ContactOutbox outbox, TimeProvider clock)
     : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
