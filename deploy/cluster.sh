@@ -121,7 +121,7 @@ describe() {
   local name code site="http://localhost:${ports[gateway-1]}"
   code=$(sed -n 's/^Sign in .*kode=\([^ ]*\).*/\1/p' "$home/silo-1.out")
   echo
-  for name in gateway-1 gateway-2; do printf '%-17s %-25s process %s\n' "$name" "http://127.0.0.1:${ports[$name]}" "${pids[$name]}"; done
+  for name in gateway-1 gateway-2; do printf '%-17s %-25s process %s\n' "$name" "http://localhost:${ports[$name]}" "${pids[$name]}"; done
   for name in silo-1 silo-2 silo-3; do printf '%-17s %-25s process %s\n' "$name" "127.0.0.1:${ports[$name-silos]}" "${pids[$name]}"; done
   if [ -n "${pids[postgres]:-}" ]; then printf '%-17s %-25s process %s\n' postgres "127.0.0.1:${ports[postgres]}" "${pids[postgres]}"; fi
   echo

@@ -11,6 +11,7 @@ using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Intake;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
@@ -331,6 +332,7 @@ public sealed class WhatListsRead
         from type in typeof(IChangeQueries).Assembly.GetTypes()
         where type.Name.EndsWith("Queries", StringComparison.Ordinal) && type.IsInterface && asked.All(it => it.By != type)
             && type != typeof(IAgendaQueries) && type != typeof(IHelpWordQueries) // from memory, and one list
+            && type != typeof(IStatusQueries) // no list
         select type.Name);
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Updates(string what, Caller by, UpdateFilter filter, UpdateCursor? before = null) =>
