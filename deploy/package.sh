@@ -64,10 +64,11 @@ package_clients() {
   printf 'packages=%q version=%q\n' "$to" "$version"
 }
 
-# Adds the scripts that the manual uses to operate a server. In the archive they need no SDK, and build nothing: add_scripts FOLDER
+# Adds the scripts and files that the manual uses to operate a server. In the archive they need no SDK, and build nothing: add_scripts FOLDER
 add_scripts() {
   mkdir -p "$1/deploy"
-  cp "$root"/deploy/{run,backup,restore,migrate,export-centre,program}.sh "$1/deploy/"
+  cp "$root"/deploy/{run,backup,restore,migrate,export-centre,cluster,secrets,compose-backup,program}.sh "$1/deploy/"
+  cp -r "$root"/deploy/{cluster,compose.yaml,kubernetes,observability,postgres,proxy} "$1/deploy/"
   cat >>"$1/deploy/program.sh" <<'BUILT'
 
 # The archive contains the built server, so the runtime is enough.
@@ -82,16 +83,21 @@ need_sdk() {
 BUILT
 }
 
-# The other scripts need the source code. A page that names one says so below its title: mark_missing_scripts FOLDER
-mark_missing_scripts() {
-  local page script missing
-  while IFS= read -r page; do
-    missing=''
-    while IFS= read -r script; do
-      [ -e "$1/$script" ] || missing+="${missing:+, }\`$script\`"
-    done < <(grep -oE 'deploy/[a-z-]+\.sh' "$page" | sort -u)
-    [ -z "$missing" ] || sed -i "2a > You need a clone of the repository, not this package, for $missing.\\n" "$page"
-  done < <(find "$1/docs" -name '*.md')
+# Adds the manual without the parts that need the source code (docs/contributing.md#documentation-and-texts): add_manual FOLDER VERSION
+add_manual() {
+  local page link edits=(
+    -e '/^<!-- In the archive: /,/^<!-- end -->$/{ s/^<!-- In the archive: (.*) -->$/\1/p; d; }'
+    # This line is in a code block, where a comment would be shown.
+    -e "s|^eval .*deploy/package\.sh --clients.*|packages=/path/to/the/clients version=$2|"
+  )
+  cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
+  for page in contributing.md performance.md adr/0042-tests-begin-on-a-fixed-day.md; do
+    rm "$1/docs/$page"
+    # A link to the page becomes text that says where it is.
+    link="\[([^]]+)\]\(([a-z.]+/)*${page##*/}(#[^)]*)?\)"
+    edits+=(-e "s|\($link\)|(\1: \`docs/$page\` in the repository)|g" -e "s|$link|\1 (\`docs/$page\` in the repository)|g")
+  done
+  find "$1/docs" -name '*.md' -exec sed -i -E "${edits[@]}" {} +
 }
 
 if $clients; then
@@ -104,9 +110,8 @@ version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
 sdk publish "$root/api/api.csproj" -o "$work/$name"
 cp "$root"/deploy/systemd/* "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$work/$name/"
-cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$work/$name/"
 add_scripts "$work/$name"
-mark_missing_scripts "$work/$name"
+add_manual "$work/$name" "$version"
 cat >"$work/$name/network-backend" <<'START'
 #!/bin/sh
 # Starts the server in this folder. --help lists its options.

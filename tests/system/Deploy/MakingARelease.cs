@@ -106,7 +106,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task packs_the_scripts_of_the_manual_and_marks_the_others()
+    public async Task packs_a_manual_whose_commands_and_links_work_in_the_archive()
     {
         await Prepare("# Releases\n");
         await File.WriteAllTextAsync(Path.Combine(folder, "bin/dotnet"), """
@@ -126,9 +126,13 @@ public sealed class MakingARelease
         Assert.EndsWith(
             "/network-backend-0.2.0/NetworkBackend.Api.dll --verify",
             await Run("bash", "network-backend-0.2.0/deploy/run.sh", "--verify"), StringComparison.Ordinal);
-        Assert.Equal(
-            "0 > You need a clone of the repository, not this package, for `deploy/compose-backup.sh`.",
-            await Run("sed", "-n", "3p", "network-backend-0.2.0/docs/backup.md"));
+        Assert.StartsWith("0", await Run("bash", "network-backend-0.2.0/deploy/cluster.sh", "--help"), StringComparison.Ordinal);
+
+        ArchivedManual manual = new(Path.Combine(folder, "network-backend-0.2.0"));
+        Assert.Empty(manual.MissingFiles);
+        Assert.Empty(manual.CommandsForAClone);
+        Assert.Empty(manual.BrokenLinks);
+        Assert.Empty(manual.LostHeadings);
     }
 
     [Fact]
