@@ -1,0 +1,20 @@
+using NetworkBackend.Tests.Access;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>Every page that <c>who-sees-what.md</c> lists. A new one has to stand there.</summary>
+[Collection("gateway"), Trait("Size", "long")]
+public class TypingOnEveryPage(AccessStory story, RunningGateway gateway) : IClassFixture<AccessStory>
+{
+    [Fact]
+    public async Task shows_the_text_again()
+    {
+        var leader = story.Callers.Single(it => it.Name == "own leader");
+        using Visitor kari = new(gateway.Public.Http.BaseAddress!);
+        kari.Take(leader.Cookies);
+        var pages = AccessTable.Read().Rows.Select(it => it.Request).Where(it => it.StartsWith("GET /desk/", StringComparison.Ordinal))
+            .Select(it => story.PathOf(leader, it.Split(' ')[1])).Distinct();
+        await Typist.WalkThrough(kari, pages);
+    }
+}
