@@ -174,6 +174,15 @@ public class AnsweringAHearing(RunningGateway gateway)
         await other.Press("Lagre", ("tekst-del", "Vi sier ja, og takk."));
 
         Assert.Contains("og takk", other.Text, StringComparison.Ordinal);
+
+        // A script for release 0.4 says whether it chooses the writers.
+        await lead.Open(lead.Address);
+        foreach (var chooses in new[] { null, "valgt" })
+        {
+            var version = Typist.ValueOf(lead, "fra-versjon");
+            await SendingFormsOfAnEarlierRelease.Post(lead, [("fra-versjon", version), ("tekst-del", "Ja."), ("skribenter", chooses)]);
+            Assert.Equal((200, chooses is null), (lead.Status, lead.Page.QuerySelector("[name=skriver][checked]") is not null));
+        }
     }
 
     [Fact]

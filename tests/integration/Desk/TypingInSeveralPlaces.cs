@@ -76,6 +76,26 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
         Assert.Null(kari.Page.QuerySelector(".unsaved"));
     }
 
+    [Fact]
+    public async Task puts_a_text_aside_to_keep_the_stored_one()
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        await kari.Follow("Skriv en sak");
+        await kari.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10."));
+        Assert.Null(kari.Page.QuerySelector("[name=til-side]"));
+        var otherWindow = kari.Page;
+        await kari.Press("Lagre uten å publisere", ("tekst-nb", "Kl. 12."));
+        kari.Page = otherWindow;
+        await kari.Press("Lagre uten å publisere", ("tekst-nb", "Kl. 11."));
+        Assert.NotNull(kari.Page.QuerySelector("[name=til-side][value=ja]"));
+
+        await kari.Press("Behold den andre teksten", ("tittel-nb", "Min tur"));
+
+        Assert.Equal(("Tur", "Kl. 12."), (Typist.ValueOf(kari, "tittel-nb"), Typist.ValueOf(kari, "tekst-nb")));
+        await kari.Follow("Min tur");
+        Assert.Contains("Kl. 11.", Typist.ValueOf(kari, "tekst-nb"), StringComparison.Ordinal);
+    }
+
     /// <summary>Somebody who is signed in twice.</summary>
     private async Task<(Visitor Phone, Visitor Laptop)> Devices(string centre)
     {

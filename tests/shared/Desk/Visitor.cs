@@ -90,7 +90,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
             fields.AddRange(value is string[] several ? several.Select(it => (field, (object?)it)) : value is null ? [] : [(field, value)]);
         }
 
-        HttpRequestMessage request = new(HttpMethod.Post, form.GetAttribute("action")!) { Content = Body(form, fields) };
+        var action = pressed.GetAttribute("formaction") ?? form.GetAttribute("action");
+        var encoding = pressed.GetAttribute("formenctype") ?? form.GetAttribute("enctype");
+        HttpRequestMessage request = new(HttpMethod.Post, action) { Content = Body(encoding, fields) };
         await Send(request);
     }
 
@@ -128,9 +130,9 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         _ => [],
     };
 
-    private static HttpContent Body(IHtmlFormElement form, List<(string Name, object? Value)> fields)
+    private static HttpContent Body(string? encoding, List<(string Name, object? Value)> fields)
     {
-        if (form.GetAttribute("enctype") != "multipart/form-data")
+        if (encoding != "multipart/form-data")
         {
             return new FormUrlEncodedContent(fields.Select(it => KeyValuePair.Create(it.Name, (string)it.Value!)));
         }

@@ -52,6 +52,9 @@ public abstract class Form
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
     internal Func<DeskRequest, bool>? Publishes { get; init; }
 
+    /// <summary>Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.</summary>
+    internal Func<Field, string?>? LegacyBase { get; set; }
+
     /// <summary>Other public texts, whose passages need no question.</summary>
     internal IEnumerable<string> Known { get; init; } = [];
 

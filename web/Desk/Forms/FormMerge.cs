@@ -38,10 +38,13 @@ internal static class FormMerge
         List<(Field, MergedText)> conflicts = [];
         foreach (var field in stored.Fields)
         {
+            var sentBase = bases[field.Name].FirstOrDefault() ?? stored.LegacyBase?.Invoke(field);
+
             // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be overwritten.
-            var before = bases[field.Name].FirstOrDefault() ?? (isCurrent || field.Shown.Length == 0 ? field.Digest : null);
+            var before = sentBase ?? (isCurrent || field.Shown.Length == 0 ? field.Digest : null);
             var typed = field.In(request.Form);
-            var isSent = field.Inputs.Any(it => request.Has(it.Name)) || (field.Type == InputType.Checkbox && bases.Contains(field.Name));
+            var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, stored, field));
+            var isSent = field.Inputs.Any(it => request.Has(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
             var answer = field.HasDigest(before) ? request.Text(Choice + field.Name) : "";
             if (answer.Split('-') is [var side, var digest] && request.Has($"{side}-{field.Name}"))
             {
@@ -62,4 +65,12 @@ internal static class FormMerge
 
         return (request with { At = request.At with { Conflicts = [.. conflicts] } }).WithFields(merged);
     }
+
+    /// <summary>
+    /// Scripts for release 0.4 can send the version instead of digests, and untick boxes by leaving them out. They know
+    /// no tags, and send <c>skribenter</c> if they choose the writers of a section.
+    /// </summary>
+    private static bool HasBoxesWithoutDigest(DeskRequest request, Form stored, Field field) =>
+        request.Has(stored.VersionName) && !request.Has(Base)
+            && field.Name switch { "emneord" => false, "skriver" => request.Has("skribenter"), _ => true };
 }

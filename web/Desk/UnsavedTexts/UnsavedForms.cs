@@ -16,6 +16,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>The last part of the path that the browser sends typed text to.</summary>
     public const string Path = "ulagret";
 
+    /// <summary>The button that keeps a text for later, and opens its form with what is stored.</summary>
+    public const string Aside = "til-side";
+
     private const int Longest = 2_000_000;
 
     /// <summary>The version of a text that was sent with its form. Whatever is typed into the page afterwards has a higher one.</summary>
@@ -25,7 +28,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
     private DeskPage[] At(string where, string home, Role least) =>
     [
-        new($"keepText{where}", "POST", $"{home}/{Path}", least, Type) { KeepsNothing = true },
+        new($"keepText{where}", "POST", $"{home}/{Path}", least, TypeOrPutAside) { KeepsNothing = true },
         new($"discardText{where}", "POST", $"{home}/{Path}/kast", least, Discard) { KeepsNothing = true, Buttons = ["hent", "slett"] },
     ];
 
@@ -114,6 +117,25 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     public Task Keep(DeskRequest request, CancellationToken cancellation) =>
         TakesPart(request) && FormOrigin.In(request) is { } origin && NumberIn(request) is { } number
             ? Keep(request, origin, number, long.MaxValue, cancellation) : Task.CompletedTask;
+
+    private Task<DeskResponse> TypeOrPutAside(DeskRequest request, CancellationToken cancellation) =>
+        request.Has(Aside) ? PutAside(request, cancellation) : Type(request, cancellation);
+
+    /// <summary>Opens the page of a form with what is stored. The text that was typed is offered above it.</summary>
+    private async Task<DeskResponse> PutAside(DeskRequest request, CancellationToken cancellation)
+    {
+        if (FormOrigin.In(request) is not { } origin)
+        {
+            return DeskResponse.To(request.At.Home);
+        }
+
+        await Keep(request, cancellation);
+
+        // Forms show only texts that are newer than the last one that was finished.
+        TypedForm later = new(origin.Form, request.At.FormNumber);
+        await grains.UnsavedTexts.End(request.By, request.At.Organisation, later, continued: null, EndOfText.Saved, cancellation);
+        return DeskResponse.To(origin.Page);
+    }
 
     /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
     private async Task<DeskResponse> Type(DeskRequest it, CancellationToken cancellation) => new()

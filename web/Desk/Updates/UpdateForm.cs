@@ -36,6 +36,11 @@ internal static class UpdateForm
             Publishes = it => !OnlyShows(it) && (isOut || PublicationIn(it, saved) is { IsNow: true } or { At: not null }),
             Files = content.Files,
         };
+        if (saved is not null && !typed.Has(FormMerge.Base) && !typed.Has(form.VersionName))
+        {
+            form.LegacyBase = field => LegacyUpdateForm.BaseOf(field, form, typed);
+        }
+
         var added = AllLanguages.Where(it => typed.Has($"tittel-{it}") || typed.Has($"tekst-{it}") || typed.Text("sprak") == it);
         UpdateText[] texts =
             [.. content.Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText)).UnionBy(added.Select(Blank), it => it.Language)];

@@ -39,6 +39,11 @@ internal static class UpdateWords
             "Saken er publisert. Alle ser endringen med en gang.",
             "Saka er publisert. Alle ser endringa med ein gong.",
             "The update is published. Everyone sees the change at once."];
+        public string KeepTheirs => words["Behold den andre teksten", "Behald den andre teksten", "Keep the other text"];
+        public string YoursIsPutAside => words[
+            "Da legges alle endringene dine til side, og du kan hente dem fram senere.",
+            "Då blir alle endringane dine lagde til side, og du kan hente dei fram seinare.",
+            "That puts all your changes aside, and you can return to them later."];
         public string GiveTime => words[
             "Skriv tidspunktet som dato og klokkeslett, eller la det stå tomt.",
             "Skriv tidspunktet som dato og klokkeslett, eller lat det stå tomt.",
