@@ -100,8 +100,6 @@ internal static class ResponseWords
             "Brevet mangler adressen deres. Skriv den i",
             "Brevet manglar adressa dykkar. Skriv ho i",
             "The letter lacks your address. Enter it under"];
-        public string ContactTelephone => words["Telefon", "Telefon", "Phone"];
-        public string ContactEmail => words["E-post", "E-post", "E-mail"];
         public string CorrectHearing => words["Rett høringen", "Rett høyringa", "Edit the consultation"];
         public string TheText => words["Teksten", "Teksten", "The text"];
         public string NewSection => words["Ny del", "Ny del", "New section"];

@@ -22,17 +22,12 @@ internal sealed class SigningPages(IGrainFactory grains, PageRenderer renderer) 
 {
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, Show) { NeedsRecentSignIn = true },
+        new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Show)) { NeedsRecentSignIn = true },
         new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge)) { NeedsRecentSignIn = true },
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(DeskRequest it, ConsultationId id, CancellationToken cancellation)
     {
-        if (it.Id<ConsultationId>() is not { } id)
-        {
-            return DeskResponse.To($"{it.At.Home}/svar");
-        }
-
         var consultation = grains.Consultation(id);
         var hearing = await consultation.Get(it.By, cancellation);
         var response = await consultation.Response(it.By, cancellation);
@@ -63,6 +58,6 @@ internal sealed class SigningPages(IGrainFactory grains, PageRenderer renderer) 
         ];
         var judged = await grains.Consultation(id).Judge(
             it.Command(), it.Organisation, new(it.Choice("svar", Verdict.None), except, it.TextOrNull("ord"), read), cancellation);
-        return judged.Succeeded ? DeskResponse.To($"{it.At.Home}/svar/{id}", "svart") : await Show(it.With(judged.Refusal), cancellation);
+        return judged.Succeeded ? DeskResponse.To($"{it.At.Home}/svar/{id}", "svart") : await Show(it.With(judged.Refusal), id, cancellation);
     }
 }

@@ -17,7 +17,6 @@ internal static class TaskWords
             "Ingenting venter på deg nå.", "Ingenting ventar på deg no.", "Nothing is waiting for you just now."];
         public string WeArrangeIt => words[
             "Ja, vi er med og arrangerer", "Ja, vi er med og arrangerer", "Yes, we will help organise"];
-        public string BeginsNow => words["Begynner", "Byrjar", "Starts"];
         public string New => words["Ny", "Ny", "New"];
     }
 }

@@ -38,7 +38,6 @@ internal static class VersionWords
             "Here is everything that has been saved, newest first. Nothing is lost when you restore an earlier version."];
         public string IsNow => words["Gjelder nå", "Gjeld no", "Current"];
         public string IsErased => words["Slettet", "Sletta", "Erased"];
-        public string OlderVersions => words["Eldre versjoner", "Eldre versjonar", "Older versions"];
         public string TakeVersionBack => words["Ta tilbake", "Ta tilbake", "Restore"];
         public string TakingVersionBackMeans => words[
             "Da gjelder denne teksten igjen. Den som gjelder nå, blir liggende her som en tidligere versjon.",

@@ -1,7 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Lists.Files;
 using NetworkBackend.Lists.Tables;
-using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -51,7 +50,6 @@ internal static class ImportWords
             "Hvordan kommer folk, når listen ikke sier det?",
             "Korleis kjem folk, når lista ikkje seier det?",
             "How do people join, where the list does not say?"];
-        public string RowName => words["Navn", "Namn", "Name"];
         public string RowWhen => words["Dag og tid", "Dag og tid", "Day and time, in Norwegian"];
         public string RowKind => words["Hva er det?", "Kva er det?", "What is it?"];
         public string CorrectRow => words["Rett", "Rett", "Correct"];
@@ -65,10 +63,6 @@ internal static class ImportWords
         public string RowIsPublished => words["Publisert", "Publisert", "Published"];
         public string RowIsDraft => words["Lagret som utkast", "Lagra som utkast", "Saved as a draft"];
         public string RowIsLeftOut => words["Blir ikke tatt med", "Blir ikkje teken med", "Will be left out"];
-        public string TimesOnRequest => words[
-            "Folk avtaler når det passer", "Folk avtalar når det passar", "People arrange a time that suits them"];
-        public string RowPrice => words["Pris", "Pris", "Price"];
-        public string RowAddress => words["Adresse", "Adresse", "Address"];
         public string RowPeriod => words["Periode", "Periode", "Period"];
         public string RowAccess => words["Oppmøte", "Oppmøte", "How to join"];
         public string RowForWhom => words["For hvem", "For kven", "Who it is for"];
@@ -178,29 +172,8 @@ internal static class ImportWords
             return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capital(period) : null;
         }
 
-        public string KindRead(OfferingKind kind) => kind switch
-        {
-            OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
-            OfferingKind.OpenGroup => words[
-                "Gruppe som tar imot nye", "Gruppe som tek imot nye", "Group that welcomes newcomers"],
-            OfferingKind.PeerSupport => words[
-                "Samtale med en likeperson", "Samtale med ein likeperson", "Conversation with a peer"],
-            OfferingKind.RecoveryContact => words[
-                "Noen som blir med deg", "Nokon som blir med deg", "Someone to go with you"],
-            OfferingKind.Course => words["Kurs", "Kurs", "Course"],
-            _ => words["Åpent for alle som vil innom", "Ope for alle som vil innom", "Open to anyone who drops in"],
-        };
-
-        public string AccessRead(OfferingAccess access) => access switch
-        {
-            OfferingAccess.WalkIn => words["Bare kom", "Berre kom", "Just come"],
-            OfferingAccess.SignUp => words["Meld deg på", "Meld deg på", "Sign up"],
-            OfferingAccess.Referral => words["Med henvisning", "Med tilvising", "By referral"],
-            _ => words["Ring eller skriv først", "Ring eller skriv først", "Ring or write first"],
-        };
-
         /// <summary>Says all times, e.g. "Annenhver tirsdag 18–20".</summary>
-        public string TimesRead(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.TimesOnRequest
+        public string TimesRead(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
             : NorwegianDates.Capital(string.Join(", ", times.Times.Select(it =>
             {
                 var named = words.InARow([.. it.Days.Select(site.Of)]);
