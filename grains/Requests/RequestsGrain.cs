@@ -23,8 +23,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return refusal;
         }
 
-        SearchedPerson search = new(words);
-        var entries = search.IsEmpty || (Asked is null && !search.IsOnePerson) ? []
+        SearchedPerson search = new(words, needsFullName: Asked is null);
+        var entries = search.IsEmpty ? []
             : (await people.Participants(Asked, search, cancellation)).Concat(await people.Colleagues(Asked, search, cancellation));
         List<FoundPerson> found = [];
         foreach (var group in entries.GroupBy(IdentityOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))

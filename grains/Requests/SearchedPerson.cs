@@ -12,9 +12,16 @@ internal sealed partial record SearchedPerson
     private readonly string[] parts = [];
     private readonly string? email;
     private readonly string? number;
+    private readonly bool matchesWholeWords;
 
-    public SearchedPerson(string words)
+    /// <param name="words">What was typed.</param>
+    /// <param name="needsFullName">
+    /// True if a name counts only with two or more whole words. Among all centres, a part of a name would
+    /// show who else comes to them.
+    /// </param>
+    public SearchedPerson(string words, bool needsFullName = false)
     {
+        matchesWholeWords = needsFullName;
         var typed = words.Trim();
         if (typed.Contains('@', StringComparison.Ordinal))
         {
@@ -26,15 +33,11 @@ internal sealed partial record SearchedPerson
         }
         else
         {
-            parts = Folded(typed).Split((char[])[' ', ',', '.'], StringSplitOptions.RemoveEmptyEntries);
+            // "Anne-Lise" is one name, although it also matches "Anne Lise".
+            var isFullName = typed.Split(' ', ',', '.').Count(it => WordsOf(it).Length > 0) > 1;
+            parts = needsFullName && !isFullName ? [] : WordsOf(typed);
         }
     }
-
-    /// <summary>
-    /// True for a first and a last name, a complete e-mail address or a telephone number. Among all centres, a part of a name would show who else comes to
-    /// them.
-    /// </summary>
-    public bool IsOnePerson => IsContact || parts.Length > 1;
 
     /// <summary>True if there is nothing to look for.</summary>
     public bool IsEmpty => !IsContact && parts.Length == 0;
@@ -44,7 +47,7 @@ internal sealed partial record SearchedPerson
     public bool Fits(string? name, string? address, string? phone) =>
         email is not null ? IsSame(address, email)
         : number is not null ? phone is not null && NumbersIn(phone).Contains(number)
-        : parts.Length > 0 && name is not null && Folded(name) is var folded && parts.All(it => folded.Contains(it, StringComparison.Ordinal));
+        : parts.Length > 0 && name is not null && FitsName(name);
 
     /// <summary>The same text for the same name, whatever its letter case, accents and spaces.</summary>
     public static string Folded(string name)
@@ -62,6 +65,22 @@ internal sealed partial record SearchedPerson
     /// <summary>The telephone numbers in a text as digits. Norwegian ones have no country code.</summary>
     public static string[] NumbersIn(string text) =>
         [.. Number().Matches(text).Select(it => Contact.Digits(it.Value)).Where(it => it.Length >= ShortestNumber)];
+
+    private bool FitsName(string name)
+    {
+        if (!matchesWholeWords)
+        {
+            var folded = Folded(name);
+            return parts.All(it => folded.Contains(it, StringComparison.Ordinal));
+        }
+
+        // Each word of the name matches once, so that "Kari Kari" does not find every Kari.
+        List<string> unmatched = [.. WordsOf(name)];
+        return parts.All(unmatched.Remove);
+    }
+
+    private static string[] WordsOf(string name) =>
+        Folded(name).Split((char[])[' ', ',', '.', '-', '(', ')'], StringSplitOptions.RemoveEmptyEntries);
 
     private static bool IsSame(string? one, string other) => string.Equals(one?.Trim(), other, StringComparison.OrdinalIgnoreCase);
 

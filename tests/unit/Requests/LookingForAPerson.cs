@@ -34,6 +34,21 @@ public class LookingForAPerson
     [InlineData("12349123", "41234 / 91234567")]
     public void needs_the_whole_number(string words, string phone) => Assert.False(new SearchedPerson(words).Fits("Kari", null, phone));
 
+    [Theory]
+    [InlineData("Nordmann, kari", "Kari Åse Nordmann", true)]
+    [InlineData("anne lise berg", "Anne-Lise Berg", true)]
+    [InlineData("ali ali", "Ali Ali", true)]
+    [InlineData("kari n", "Kari N.", true)]
+    [InlineData("kari", "Kari Nordmann", false)]
+    [InlineData("anne-lise", "Anne-Lise Berg", false)]
+    [InlineData("a n", "Kari Nordmann", false)]
+    [InlineData("kari n", "Kari Nordmann", false)]
+    [InlineData("kari kari", "Kari Nordmann", false)]
+    [InlineData("kari -", "Kari - Nordmann", false)]
+    [InlineData("nord mann", "Kari Nordmann", false)]
+    public void among_all_centres_needs_two_whole_words_of_the_name(string words, string name, bool fits) =>
+        Assert.Equal(fits, new SearchedPerson(words, needsFullName: true).Fits(name, address: null, phone: null));
+
     [Fact]
     public void needs_the_whole_address()
     {
