@@ -11,4 +11,5 @@ mkdir -p backups
 mv backups/part "backups/$(date +%F-%H%M%S).dump"
 # Releases before 0.4.0 do not have it.
 "${compose[@]}" cp silo-1:/home/app/data/erased.log backups/ || true
-find backups -name '2*.dump' -mtime +30 -delete
+# Half a day short of 30, because the backup of the 30th night may end sooner than the one that it deletes.
+find backups -name '2*.dump' -mmin +$((30 * 24 * 60 - 12 * 60)) -delete
