@@ -12,6 +12,10 @@ internal static class ConsultationOperations
     private static readonly Access editorsOfLead = Access.Of(Role.Editor, "the response's lead");
     private static readonly Access staffOfParticipants = Access.Of(Role.Reader, "a centre that takes part in the response");
     private static readonly Access editorsOfSection = Access.Of(Role.Editor, "a centre that writes the section");
+    private static readonly Access editorsOfSectionOrLead = Access.Of(
+        Role.Editor, "the response's lead, or a centre that writes the section");
+    private static readonly Access editorsOfText = Access.Of(
+        Role.Editor, "the response's lead, or a centre that writes the section; for a statement, its centre");
     private static readonly Access editorsOfParticipants = Access.Of(Role.Editor, "a centre that takes part in the response");
     private static readonly Access leadersOfSigner = Access.Of(Role.Leader, "the centre that gives it");
     private static readonly Access editorsOfCentre = Access.Of(Role.Editor, "the centre");
@@ -74,9 +78,9 @@ internal static class ConsultationOperations
     public static Operation GetAmendment { get; } = Operation.Read(
         "getAmendment", "Returns an amendment with the current text, and any conflicts.", "responses.read").For(staffOfParticipants);
     public static Operation AcceptAmendment { get; } = Operation.Write(
-        "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").For(editorsOfLead);
+        "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").For(editorsOfSectionOrLead);
     public static Operation RejectAmendment { get; } = Operation.Write(
-        "rejectAmendment", "Rejects an amendment, with a reason.", "responses.write").For(editorsOfLead);
+        "rejectAmendment", "Rejects an amendment, with a reason.", "responses.write").For(editorsOfSectionOrLead);
     public static Operation WriteComment { get; } = Operation.Write(
         "writeComment", "Adds a comment to a section, or a reply to a thread.", "responses.write", 201).For(editorsOfParticipants);
     public static Operation ListComments { get; } = Operation.Read(
@@ -91,7 +95,7 @@ internal static class ConsultationOperations
     public static Operation ListFindings { get; } = Operation.Read(
         "listFindings", "Lists possible personal data in a joint response.", "responses.read").For(staffOfParticipants) with { Cost = RequestCosts.Page };
     public static Operation ConfirmFinding { get; } = Operation.Write(
-        "confirmFinding", "Confirms that a finding may be published. Needs a person's key.", "responses.write").For(editorsOfLead);
+        "confirmFinding", "Confirms that a finding may be published. Needs a person's key.", "responses.write").For(editorsOfText);
     public static Operation ExportMarkdown { get; } = Operation.Read(
         "exportMarkdown", "Exports a joint response as Markdown. Public after submission; before that, only for participating organisations.")
         with { Cost = 100 };
