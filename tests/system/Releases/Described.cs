@@ -12,6 +12,7 @@ internal static class Described
     {
         null => null,
         string or bool or Enum or byte or int or long => value.ToString(),
+        double it => it.ToString(CultureInfo.InvariantCulture),
         TimeSpan it => it.ToString("c", CultureInfo.InvariantCulture),
         IFormattable it when it.GetType().Namespace == "System" => it.ToString("O", CultureInfo.InvariantCulture),
         _ when IsUnset(value) => null,

@@ -22,7 +22,7 @@ internal static partial class GoldenAnswers
         "/v1/topics", "/v1/wall", "/v1/wall?lang=nn", "/v1/centres?limit=10", "/v1/members?limit=10", "/v1/networks", "/v1/feeds?limit=100",
         "/v1/updates?limit=20",
         "/v1/changes?limit=100", "/v1/changes?types=update.withdrawn,update.redacted", "/v1/keys", "/v1/audit?limit=100", "/v1/consultations",
-        "/v1/activities?limit=100", "/v1/pages",
+        "/v1/activities?limit=100", "/v1/pages", "/v1/offerings?limit=100", "/v1/help-words", "/v1/responses", "/v1/tags",
     ];
 
     private static readonly JsonSerializerOptions readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -65,7 +65,8 @@ internal static partial class GoldenAnswers
             }
         }
 
-        return string.Join('\n', differences.Where(it => !OfTheJointFeed().IsMatch(it)));
+        var hasEarlierJointFeed = Version.Parse(release.Version) < new Version(0, 4, 0);
+        return string.Join('\n', differences.Where(it => !(hasEarlierJointFeed && OfTheJointFeed().IsMatch(it))));
     }
 
     /// <summary>Releases before 0.4.0 had updates in the joint feed that only one centre published. The first start takes them out.</summary>

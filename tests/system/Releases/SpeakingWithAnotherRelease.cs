@@ -16,9 +16,13 @@ public class SpeakingWithAnotherRelease
     [Fact]
     public async Task reads_the_bytes_that_it_sent() => Assert.Empty(
         from release in await Neighbours()
-        from it in Parsed(release.Payloads).AsObject()
-        from difference in Differences.Of($"{release.Version}: {it.Key}", it.Value!["value"], WirePayloads.Read(it.Value["payload"]!.GetValue<string>()))
+        from difference in Misread(release.Version, Parsed(release.Payloads))
         select difference);
+
+    /// <summary>Finds a type that cannot be written when it is added, and not on the day of the release.</summary>
+    [Fact]
+    public void reads_the_bytes_that_this_version_sends() =>
+        Assert.Empty(Misread(Release.Current.Version, JsonNode.Parse(WirePayloads.Text())!));
 
     [Fact] public async Task never_meets_0_3_0() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
 
@@ -48,6 +52,12 @@ public class SpeakingWithAnotherRelease
         Assert.True(lacking.Length == 0,
             $"The files of {Release.Current.Version} do not know what is new ({string.Join("; ", lacking)}): {Release.HowToWrite}.");
     }
+
+    private static IEnumerable<string> Misread(string version, JsonNode payloads) =>
+        from sample in payloads.AsObject()
+        let read = WirePayloads.Read(sample.Value!["payload"]!.GetValue<string>())
+        from difference in Differences.Of($"{version}: {sample.Key}", sample.Value!["value"], read)
+        select difference;
 
     private static JsonNode Parsed(string file) => JsonNode.Parse(File.ReadAllText(file))!;
 }

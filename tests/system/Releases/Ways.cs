@@ -24,7 +24,7 @@ internal static class Ways
         string Id() => item["id"]!.GetValue<string>();
         return list switch
         {
-            "/v1/centres" => [$"{list}/{Id()}", $"{list}/{Id()}/staff"],
+            "/v1/centres" => [$"{list}/{Id()}", $"{list}/{Id()}/staff", $"{list}/{Id()}/hours"],
             "/v1/members" => [$"{list}/{Id()}"],
             "/v1/networks" => [$"{list}/{Id()}", $"{list}/{Id()}/members", $"{list}/{Id()}/report"],
             "/v1/feeds" => [$"{list}/{item["feed"]}?limit=3"],
@@ -33,11 +33,21 @@ internal static class Ways
                 [$"{list}/{Id()}", $"{list}/{Id()}/registrations", $"{list}/{Id()}/minutes", $"{list}/{Id()}/groupwork"],
             "/v1/consultations" => [$"{list}/{Id()}", $"{list}/{Id()}/response", $"{list}/{Id()}/response/sections/1", $"{list}/{Id()}/submission"],
             "/v1/pages" => [$"{list}/{Id()}"],
-            "/v1/audit" when item["type"]!.GetValue<string>() == "person.registered" => Person(item["stream"]!.GetValue<string>().Split('/')[1]),
+            "/v1/audit" => OfStream(item["stream"]!.GetValue<string>()),
             "/v1/changes" when item["type"]!.GetValue<string>() == "update.withdrawn" => [$"/v1/updates/{Id()}"],
             _ => [],
         };
     }
 
-    private static string[] Person(string id) => [$"/v1/persons/{id}", $"/v1/persons/{id}/export"];
+    /// <summary>The audit log also names the things that no list has, or no longer has.</summary>
+    private static string[] OfStream(string stream) => stream.Split('/') switch
+    {
+        ["person", var id] => [$"/v1/persons/{id}", $"/v1/persons/{id}/export"],
+        ["offering", var id] => [$"/v1/offerings/{id}"],
+        ["file", var id] => [$"/v1/files/{id}"],
+        ["picture", var id] => [$"/v1/pictures/{id}"],
+        ["evaluation", var id] => [$"/v1/activities/{id}/evaluation", $"/v1/activities/{id}/evaluation/results"],
+        ["recommendations", var id] => [$"/v1/updates/{id}/recommendations"],
+        _ => [],
+    };
 }

@@ -53,7 +53,9 @@ internal static class WireContract
     ];
 
     /// <summary>The constructor of a record that takes what it is made of, and not another one of its kind.</summary>
-    public static ConstructorInfo Constructor(Type type) => type.GetConstructors().MaxBy(it => it.GetParameters().Length)!;
+    public static ConstructorInfo Constructor(Type type) =>
+        type.GetConstructors().MaxBy(it => it.GetParameters().Length)
+        ?? throw new NotSupportedException($"{type} has no constructor: add it to Samples and Described.");
 
     public static IEnumerable<PropertyInfo> Numbered(Type type) => type.GetProperties().Where(it => it.IsDefined(typeof(IdAttribute)));
 
