@@ -1,4 +1,3 @@
-using Deque.AxeCore.Playwright;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using NetworkBackend.Silo.Demo;
@@ -53,7 +52,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
     private async Task Examine(IPage page)
     {
-        barriers.AddRange((await page.RunAxe()).Violations.Select(it => $"{page.Url}: {it.Id}: {it.Nodes[0].Html}"));
+        barriers.AddRange((await Axe.Violations(page)).Select(it => $"{page.Url}: {it}"));
         if (await page.EvaluateAsync<int>("document.documentElement.scrollWidth") > Width)
         {
             barriers.Add($"{page.Url} is too wide");

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Deque.AxeCore.Playwright;
 using Microsoft.Playwright;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
@@ -68,8 +67,7 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         foreach (var address in addresses)
         {
             await page.GotoAsync($"{Address}{address}");
-            barriers.AddRange((await page.RunAxe()).Violations.SelectMany(
-                it => it.Nodes.Select(node => $"{address} at {width}, {scheme}: {it.Id}: {node.Html}")));
+            barriers.AddRange((await Axe.Violations(page)).Select(it => $"{address} at {width}, {scheme}: {it}"));
             if (await page.EvaluateAsync<int>("document.documentElement.scrollWidth") is var wide && wide > width)
             {
                 barriers.Add($"{address} at {width}: it is {wide} wide");

@@ -22,6 +22,24 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     public async Task has_no_barrier_where_most_visitors_come() =>
         Assert.Equal("", await site.Barriers(["/", "/nyheter", "/tilbud", "/aktiviteter", "/sentre/eksempel-mjosa", "/del"], 320, ColorScheme.Light));
 
+    [BrowserFact]
+    public async Task would_notice_pale_text_and_a_picture_without_description()
+    {
+        await using var context = await site.Browser.NewContextAsync();
+        var page = await context.NewPageAsync();
+        await page.GotoAsync($"{site.Address}/kontakt");
+        await page.Locator("h1").EvaluateAsync("""
+            title => {
+              Object.assign(title.style, { color: '#ccc', background: '#fff', borderImage: 'none' });
+              title.after(new Image(9, 9));
+            }
+            """);
+
+        var violations = await Axe.Violations(page);
+
+        Assert.Equal(["color-contrast", "image-alt"], violations.Select(it => it.Split(':')[0]));
+    }
+
     /// <summary>As somebody would who knows only the address, without JavaScript.</summary>
     [BrowserFact]
     public async Task finds_what_is_on_who_signed_and_whom_to_call()
