@@ -30,9 +30,9 @@ leave() {
   left=$((left + 1))
 }
 
-# Prints where a program is: have PROGRAM [PACKAGE OF DEBIAN]
+# Prints the path of a program: have PROGRAM [DEBIAN-PACKAGE]
 have() {
-  # Prints the path of a program: have PROGRAM [DEBIAN-PACKAGE]
+  command -v "$1" && return
   [ -n "${2:-}" ] || return 1
   if [ ! -x "$kept/usr/bin/$1" ]; then
     mkdir -p "$kept"
