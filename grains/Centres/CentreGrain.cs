@@ -34,8 +34,9 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
         var saved = await Write(command, profile with { Contact = contact }, erasesEarlier, cancellation);
 
         // The outbox tells the hours only what has changed in the profile, which may have had the right number already.
-        return saved is { Succeeded: true, Replayed: false } && forHours != ContactChange.None
-            ? await GrainFactory.Hours(Id).SettleContact(command.Step("hours"), forHours, cancellation) : saved;
+        // A repeated command takes this step too, because the first one may have ended before it.
+        return saved.Succeeded && forHours != ContactChange.None
+            ? await GrainFactory.Hours(Id).SettleContact(command.Step("hours"), forHours, CancellationToken.None) : saved;
     }
 
     public async Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation)

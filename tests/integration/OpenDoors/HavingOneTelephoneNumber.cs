@@ -117,6 +117,25 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
+    /// <summary>The profile had the typed number already, so no outbox message would correct the hours.</summary>
+    [Fact]
+    public async Task completes_an_edit_that_ended_before_the_hours()
+    {
+        var centre = await CentreWithTwo();
+        var grain = Grains.Centre(new(centre));
+        var profile = (await grain.Get(default)).Value!.Profile with { Summary = "Vi baker." };
+        Command command = new(Caller.System, gateway.Name("edit"), "");
+        Assert.True((await grain.Put(command, profile, default)).Succeeded);
+        Assert.Equal((First, Second), await Numbers(centre));
+
+        Assert.True((await grain.Edit(command, profile, erasesEarlier: false, default)).Succeeded);
+        Assert.Equal((First, First), await Numbers(centre));
+
+        await PutCentre(centre, Third, any);
+        Assert.True((await grain.Edit(command, profile, erasesEarlier: false, default)).Succeeded);
+        Assert.Equal((Third, Third), await Numbers(centre));
+    }
+
     private static string HoursOf(string centre) => $"/v1/centres/{centre}/hours";
 
     private async Task<string> NewCentre()
