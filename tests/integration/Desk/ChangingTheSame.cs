@@ -160,6 +160,8 @@ public class ChangingTheSame(RunningGateway gateway)
         Assert.Equal(200, other.Status);
 
         await one.Open(one.Address);
+        await Entry(one, first, ("til-0", ""));
+        Assert.Contains("Skriv hva ordene skal føre til.", one.Text, StringComparison.Ordinal);
         await Entry(one, first, ("ord", ""));
         await Entry(other, second, ("navn-0", "Ring"));
 

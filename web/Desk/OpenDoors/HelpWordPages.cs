@@ -58,7 +58,12 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
             return noSuchTarget;
         }
 
-        HelpEntry[] kept = written.Words.IsEmpty || written.LeadsTo.IsEmpty ? [] : [written];
+        if (written is { Words.IsEmpty: false, LeadsTo.IsEmpty: true })
+        {
+            return DeskWords.Unreadable(edit.Request.At.Words.WordsNeedTarget);
+        }
+
+        HelpEntry[] kept = written.Words.IsEmpty ? [] : [written];
         var saved = await grains.HelpWords.Write(
             edit.Command, [.. model.Entries.Take(model.Index), .. kept, .. model.Entries.Skip(model.Index + 1)], cancellation);
         return saved.Refusal?.Kind == RefusalKind.Invalid ? noSuchTarget : saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));

@@ -112,6 +112,10 @@ internal static class OpenDoorsWords
         public string Heading => words["Overskrift", "Overskrift", "Heading"];
         public string Explanation => words["En setning til", "Ei setning til", "One more sentence"];
         public string NewWords => words["Nye ord", "Nye ord", "New words"];
+        public string WordsNeedTarget => words[
+            "Skriv hva ordene skal føre til. Vil du fjerne dem, tømmer du feltet med ordene.",
+            "Skriv kva orda skal føre til. Vil du fjerne dei, tømmer du feltet med orda.",
+            "Enter what the words should lead to. To remove them, empty the field with the words."];
         public string NoSuchTarget => words[
             "Vi fant ikke senteret. Skriv navnet som det står på nettsiden, et telefonnummer eller en adresse.",
             "Vi fann ikkje senteret. Skriv namnet som det står på nettsida, eit telefonnummer eller ei adresse.",
