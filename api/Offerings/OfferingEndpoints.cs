@@ -66,11 +66,14 @@ internal sealed class OfferingEndpoints : IEndpoints
         return OfferingDatesResponse.Of(agenda, filter.Page.NextOf(agenda), selection.Language);
     }
 
-    private static async Task<ApiResult<OfferingResponse>> Create(Write<OfferingRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<OfferingResponse>> Create(
+        RefuseDuplicate refuseDuplicate, Write<OfferingRequest> write, IGrainFactory grains, CancellationToken cancellation)
     {
-        var id = write.Made<OfferingId>("off");
-        return await Written(write.Body, () => grains.Offering(id).Create(
-            write.Command, write.Body.Owner, write.Body.ToFacts(), write.Body.Publish, cancellation)) with { Location = $"/v1/offerings/{id}" };
+        var (id, body) = (write.Made<OfferingId>("off"), write.Body);
+        var created = await Written(body, () => refuseDuplicate.IsOn
+            ? grains.OfferingImport(body.Owner).Add(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
+            : grains.Offering(id).Create(write.Command, body.Owner, body.ToFacts(), body.Publish, cancellation));
+        return created with { Location = $"/v1/offerings/{id}" };
     }
 
     private static async Task<ApiResult<OfferingResponse>> Get(OfferingId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>

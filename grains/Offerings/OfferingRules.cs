@@ -30,6 +30,9 @@ internal static class OfferingRefusals
         RefusalKind.Conflict, "offering.not_ended", "The offering has not ended. Change its texts instead: that erases the earlier ones.");
 
     public static Refusal Exists { get; } = new(RefusalKind.Conflict, "offering.exists", "Another offering has this id.");
+    public static Refusal Duplicate { get; } = new(
+        RefusalKind.Conflict, "offering.duplicate",
+        "The centre has an offering with this title, town and schedule. Change that one, or leave out `refuseDuplicate`.");
     public static Refusal NotAnEditor { get; } = new(
         RefusalKind.Forbidden, "offering.not_editor",
         "Only editors and leaders of its centre can change an offering. Use a key of that centre with one of these roles.");

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Offerings;
+using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Lists.Rows;
 
@@ -44,4 +45,27 @@ public sealed record ImportedRow(int Number, string Name, string Source, RowFiel
 
     /// <summary>The offering; null as long as something is not clear.</summary>
     public OfferingFacts? Facts { get; init; }
+
+    /// <summary>Why it could not be saved; null if nobody has tried, or if it was saved.</summary>
+    public Refusal? Refusal { get; init; }
+
+    /// <summary>True if it is clear and not left out, so that it is part of the list that is compared and imported.</summary>
+    internal bool IsListed => State is ImportedState.Ready or ImportedState.Stored;
+
+    /// <summary>The row after the comparison with the centre's offerings.</summary>
+    internal ImportedRow Compared(OfferingMatch match) => match switch
+    {
+        OfferingMatch.Duplicate => this with { State = ImportedState.Stored },
+        OfferingMatch.Namesake => this with { Remarks = Remarks.Add(new(RemarkKind.HasOtherTimes)) },
+        _ => this,
+    };
+
+    /// <summary>The row after the import.</summary>
+    internal ImportedRow Imported(Outcome<OfferingView> result) => result switch
+    {
+        { Refusal.Code: "offering.duplicate" } => this with { State = ImportedState.Stored },
+        { Refusal: { } refusal } => this with { State = ImportedState.Asked, Refusal = refusal },
+        { Value.State: OfferingState.Draft } => this with { State = ImportedState.Drafted },
+        _ => this with { State = ImportedState.Published },
+    };
 }

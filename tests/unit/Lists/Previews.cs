@@ -30,7 +30,8 @@ internal static class Previews
                     where found is { IsGuess: false }
                     select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
         RowPlaces places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
-        return RepeatedRows.Marked(table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)), [], Today);
+        var rows = table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)).ToArray();
+        return rows.WithResults(DuplicateOfferings.Find(rows.ListedFacts(), [], Today), (row, match) => row.Compared(match));
     }
 
     /// <summary>Each row as its name with its times, or with its question, e.g. "Kafé 14 10:00-12:00; Tur NoDay". Monday is 1.</summary>

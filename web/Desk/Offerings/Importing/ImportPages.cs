@@ -25,9 +25,6 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>Saves them as drafts.</summary>
     public const string Draft = "utkast";
 
-    private const int MostStored = 1000;
-    private const int AtOnce = 8;
-
     public ImmutableArray<DeskPage> Pages =>
     [
         new("offeringListPage", "GET", "/desk/{organisation}/tilbud/liste", Role.Editor, Show),
@@ -51,8 +48,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await Page(it.At.With(error), list);
         }
 
-        var ready = list.Rows.Where(row => row.State == ImportedState.Ready).ToArray();
-        if (ready.Length == 0)
+        if (!list.Rows.Any(row => row.State == ImportedState.Ready))
         {
             return await Page(it.At.With(it.At.Words.NothingToSave), list);
         }
@@ -62,28 +58,13 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await Page(it.At.With(it.At.Words.LookOnceMore), list);
         }
 
-        Dictionary<int, ImportedRow> saved = [];
-        foreach (var some in ready.Chunk(AtOnce))
-        {
-            foreach (var (row, refusal) in await Task.WhenAll(some.Select(row => Create(it, row, button == Publish, cancellation))))
-            {
-                saved[row.Number] = row;
-                list = refusal is null ? list : list with { Refusals = list.Refusals.Add(row.Number, refusal) };
-            }
-        }
-
-        list = list with { Rows = [.. list.Rows.Select(row => saved.GetValueOrDefault(row.Number, row))] };
-        var number = saved.Values.Count(row => row.State != ImportedState.Asked);
+        var offerings = list.Rows.Where(row => row.IsListed)
+            .Select(row => new ListedOffering(it.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
+        var results = await grains.OfferingImport(it.Organisation).Import(it.Command(), [.. offerings], button == Publish, cancellation);
+        list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.Imported(result)) };
+        var number = results.Count(result => result.Succeeded);
         var page = await Page(number == 0 ? it.At : it.At with { Done = it.At.Words.ListSaved(number, button == Publish) }, list);
         return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
-    }
-
-    private async Task<(ImportedRow Row, string? Refusal)> Create(DeskRequest it, ImportedRow row, bool isPublic, CancellationToken cancellation)
-    {
-        var step = string.Create(CultureInfo.InvariantCulture, $":{row.Number}");
-        var made = await grains.Offering(it.Made<OfferingId>("off", step)).Create(it.Command(step), it.Organisation, row.Facts!, isPublic, cancellation);
-        return made.Succeeded ? (row with { State = isPublic ? ImportedState.Published : ImportedState.Drafted }, null)
-            : (row with { State = ImportedState.Asked }, it.At.Words.RefusalOf(made.Refusal));
     }
 
     /// <summary>Reads the file, or the text with its corrections.</summary>
@@ -120,8 +101,7 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     {
         // Corrections are by row number: those of another text would go to other rows.
         var isSame = !it.Has("lest") || it.Text("lest") == list.Digest;
-        var today = DateOnly.FromDateTime(NorwegianDates.Local(it.At.Site.Now));
-        RowReader reader = new(table, it.At.WrittenLanguage, today, it.Choice("komme", OfferingAccess.ContactFirst));
+        RowReader reader = new(table, it.At.WrittenLanguage, it.At.Site.Today, it.Choice("komme", OfferingAccess.ContactFirst));
         var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
         var centre = (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile;
         var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
@@ -133,9 +113,9 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
         var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
-            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row);
-        var stored = (await grains.OfferingQueries.List(it.By, it.Organisation, null, MostStored, cancellation)).Where(one => one.State != OfferingState.Ended);
-        return RepeatedRows.Marked(read, stored.Select(one => one.Facts), today);
+            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row).ToArray();
+        var matches = await grains.OfferingImport(it.Organisation).Compare(it.By, read.ListedFacts(), cancellation);
+        return read.WithResults(matches, (row, match) => row.Compared(match));
     }
 
     private static RowFields Corrected(DeskRequest it, int number, RowFields listed)

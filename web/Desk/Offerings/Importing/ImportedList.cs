@@ -15,9 +15,6 @@ public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
     /// <summary>What was not read, and why.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
-    /// <summary>Why rows could not be saved, by their numbers.</summary>
-    public ImmutableDictionary<int, string> Refusals { get; init; } = [];
-
     /// <summary>A short digest of the text. Corrections belong to this text only.</summary>
     public string Digest => Digests.OfInput([Text]);
 

@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Offerings;
+
+/// <summary>Finds the offerings in a list that the centre has already, or that the list has twice. Pure.</summary>
+internal static class DuplicateOfferings
+{
+    private const int DaysOfWeek = 7;
+
+    /// <summary>The same name and time in another town, in the other weeks or in another term is another offering.</summary>
+    public static ImmutableArray<OfferingMatch> Find(
+        ImmutableArray<OfferingFacts> list, IEnumerable<OfferingFacts> stored, DateOnly today)
+    {
+        Entry[] rows = [.. list.Select(it => new Entry(it))];
+        Entry[] current = [.. stored.Where(it => !(it.Times.Until < today)).Select(it => new Entry(it))];
+
+        // In one list, another address is another offering. But staff may have corrected that of a stored one,
+        // so one whose address is in no row stands for any address.
+        Entry[] moved = [.. current.Where(it => !rows.Any(it.IsSameAs))];
+        return [.. rows.Select(Match)];
+
+        OfferingMatch Match(Entry row, int index)
+        {
+            if (current.Concat(rows.Take(index)).Any(row.IsSameAs) || moved.Any(row.IsSameExceptAddress))
+            {
+                return OfferingMatch.Duplicate;
+            }
+
+            return current.Any(row.HasNameOf) ? OfferingMatch.Namesake : OfferingMatch.New;
+        }
+    }
+
+    private static string Folded(string title) =>
+        string.Join(' ', title.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Days and times in one form, because the same week can be written in several. Day number 0 is a Monday.</summary>
+    private static string ScheduleOf(WeeklyTimes times) => string.Join(';', (
+        from time in times.Times
+        from day in time.Days
+        let week = (times.From?.DayNumber ?? 0) / DaysOfWeek % Math.Max(1, time.Every)
+        select string.Create(
+            CultureInfo.InvariantCulture, $"{(int)day} {time.Starts:HHmm}-{time.Ends:HHmm} {week}/{time.Every} {time.OfMonth}"))
+        .Distinct().Order(StringComparer.Ordinal));
+
+    /// <summary>An offering in the form that is compared.</summary>
+    private sealed class Entry(OfferingFacts facts)
+    {
+        private readonly HashSet<string> names = [.. facts.Texts.Select(it => Folded(it.Title))];
+        private readonly string schedule = ScheduleOf(facts.Times);
+        private readonly WeeklyTimes times = facts.Times;
+        private readonly OfferingPlace place = facts.Place;
+
+        public bool HasNameOf(Entry other) => names.Overlaps(other.names);
+
+        public bool IsSameAs(Entry other) => place.Address == other.place.Address && IsSameExceptAddress(other);
+
+        public bool IsSameExceptAddress(Entry other) => schedule == other.schedule && HasNameOf(other)
+            && string.Equals(place.Town, other.place.Town, StringComparison.OrdinalIgnoreCase)
+            && !(times.Until < other.times.From) && !(other.times.Until < times.From);
+    }
+}

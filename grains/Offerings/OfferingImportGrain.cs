@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Offerings;
+
+/// <summary>
+/// Not reentrant: of two colleagues who send the same list, the second must see what the first has added.
+/// It stores nothing, because the offerings themselves say how far an import came.
+/// </summary>
+[GrainType("offering-import")]
+internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOfferingImportGrain
+{
+    private const int AtOnce = 8;
+    private const int PageSize = 500;
+
+    private OrganisationId Centre => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
+
+    public Task<ImmutableArray<Outcome<OfferingView>>> Import(
+        Command command, ImmutableArray<ListedOffering> list, bool publish, CancellationToken cancellation) =>
+        CreateMissing(command.By, list, publish, id => command.Step(id.Value));
+
+    public async Task<Outcome<OfferingView>> Add(
+        Command command, ListedOffering offering, bool publish, CancellationToken cancellation) =>
+        (await CreateMissing(command.By, [offering], publish, _ => command))[0];
+
+    public async Task<ImmutableArray<OfferingMatch>> Compare(
+        Caller by, ImmutableArray<OfferingFacts> list, CancellationToken cancellation) =>
+        Matches(list, await Stored(by, cancellation));
+
+    /// <summary>Cannot be cancelled: a browser that leaves must not leave half a list behind.</summary>
+    private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissing(
+        Caller by, ImmutableArray<ListedOffering> list, bool publish, Func<OfferingId, Command> commandFor)
+    {
+        // Others are refused by each offering, and learn nothing about duplicates.
+        var stored = by.MayEditFor(Centre) ? await Stored(by, CancellationToken.None) : [];
+        var matches = Matches([.. list.Select(it => it.Facts)], stored);
+        List<Outcome<OfferingView>> results = [];
+        foreach (var batch in list.Zip(matches).Chunk(AtOnce))
+        {
+            results.AddRange(await Task.WhenAll(batch.Select(it => Create(it.First, it.Second))));
+        }
+
+        return [.. results];
+
+        async Task<Outcome<OfferingView>> Create(ListedOffering listed, OfferingMatch match)
+        {
+            var (id, facts) = listed;
+            var isRepeatedCommand = stored.Exists(it => it.Id == id);
+            return match == OfferingMatch.Duplicate && !isRepeatedCommand ? OfferingRefusals.Duplicate
+                : await GrainFactory.Offering(id).Create(commandFor(id), Centre, facts, publish, CancellationToken.None);
+        }
+    }
+
+    private ImmutableArray<OfferingMatch> Matches(ImmutableArray<OfferingFacts> list, List<OfferingView> stored)
+    {
+        var current = stored.Where(it => it.State != OfferingState.Ended).Select(it => it.Facts);
+        return DuplicateOfferings.Find(list, current, Oslo.DayOf(clock.GetUtcNow()));
+    }
+
+    private async Task<List<OfferingView>> Stored(Caller by, CancellationToken cancellation)
+    {
+        List<OfferingView> all = [];
+        ImmutableArray<OfferingView> page;
+        do
+        {
+            page = await GrainFactory.OfferingQueries.List(by, Centre, all.LastOrDefault()?.Id.Value, PageSize, cancellation);
+            all.AddRange(page);
+        }
+        while (page.Length == PageSize);
+
+        return all;
+    }
+}
