@@ -69,7 +69,7 @@ internal static class ActivityOperations
         "registrations.read").For(editorsOfOrganisers);
     public static Operation CorrectRegistration { get; } = Operation.Write(
         "correctRegistration",
-        "Corrects the name, contact details and note of a registration that was made by name. Partners correct those that they made. "
+        "Corrects the name, contact details, note and party of a registration that was made by name. Partners correct those that they made. "
         + "Another address or number replaces the private links.",
         "registrations.write").For(editorsOfOrganisersOrPartners);
     public static Operation EraseRegistration { get; } = Operation.Write(

@@ -103,7 +103,8 @@ internal static class RegistrationEndpoints
         write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email)
             ? PersonRequest.ImpossibleEmail
             : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
-            : (await grains.Activity(id).Correct(write.Command, registration, sent, cancellation)).ToResult(it => RegistrationResponse.From(it, id));
+            : (await grains.Activity(id).CorrectParty(write.Command, registration, sent, write.Body.Party, cancellation))
+                .ToResult(it => RegistrationResponse.From(it, id));
 
     private static async Task<ApiResult<RegistrationResponse>> ReplaceLink(
         ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>

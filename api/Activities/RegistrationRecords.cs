@@ -171,6 +171,10 @@ internal sealed record RegistrationPatch : IMergePatch
     [StringLength(SignUpAnswersLimits.Transport)]
     public string? Transport { get; init; }
 
+    /// <summary>The number of people, including the registrant. If there are too few free seats, nothing is corrected.</summary>
+    [Range(1, 100)]
+    public int? Party { get; init; }
+
     public RegistrantDetails ToDetails() => new(Name, Email, Phone, Note, null) { Answers = new(Food, Overnight, Transport) };
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>

@@ -100,10 +100,11 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("enter")] Task<Outcome<RegistrationView>> Enter(Command command, NewRegistration registration, CancellationToken cancellation);
 
     /// <summary>
-    /// The same for somebody who may stand at the door: from three hours before the start, their attendance is recorded too,
-    /// also if it is full. A repeated command completes an interrupted one.
+    /// The same for somebody who may stand at the door, on a seat reserved for <paramref name="centre"/> if it has any.
+    /// If attendance can be recorded for the day, it is, also if it is full. A repeated command completes an interrupted one.
     /// </summary>
-    [Alias("admit")] Task<Outcome<RegistrationView>> Admit(Command command, NewRegistration registration, DateOnly? day, CancellationToken cancellation);
+    [Alias("admit")] Task<Outcome<RegistrationView>> Admit(
+        Command command, OrganisationId centre, RegistrantDetails details, int party, DateOnly? day, CancellationToken cancellation);
 
     /// <summary>
     /// Begins a list of participants, whose rows follow as commands of their own. Refused for callers who may not register others by name, and if the command
@@ -125,7 +126,7 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("correct-entry")] Task<Outcome<RegistrationView>> Correct(
         Command command, RegistrationId id, RegistrantDetails details, CancellationToken cancellation);
 
-    /// <summary>The same with a number of people, as in <see cref="Resize"/>. If that is impossible, nothing is corrected.</summary>
+    /// <summary>The same with a number of people, as in <see cref="Resize"/>. Both change in one transaction, or neither.</summary>
     [Alias("correct-party")] Task<Outcome<RegistrationView>> CorrectParty(
         Command command, RegistrationId id, RegistrantDetails details, int? party, CancellationToken cancellation);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -24,8 +25,13 @@ internal sealed partial record Activity
     public ImmutableArray<DateOnly> DaysOf(Registration who) =>
         who.State != RegistrationState.Attended ? [] : who.Days is { IsEmpty: false } days ? days : Days is [var first, ..] ? [first] : [];
 
-    /// <summary>True from the time on when the first people come.</summary>
-    public bool ArePeopleArriving(DateTimeOffset now) => Times.Starts - ActivityView.Arrival <= now;
+    /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
+    public NewRegistration AdmissionFor(OrganisationId centre, RegistrantDetails details, int party)
+    {
+        var mode = Seats.Of(AttendanceMode.Physical) is null ? AttendanceMode.Digital : AttendanceMode.Physical;
+        var hasShare = Seats.Of(mode)?.Plan.Shares.Any(it => it.Centre == centre) == true;
+        return new(mode, party, hasShare ? centre : null, Organisation: null, Person: null, details);
+    }
 
     /// <summary>The day to tick: the given one, or the one that it is. Null for an activity of one day.</summary>
     private DateOnly? DayOf(DateOnly? day, DateTimeOffset now) =>

@@ -3,6 +3,7 @@ using NetworkBackend.Activities.Access;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -37,12 +38,19 @@ internal sealed partial class ActivityGrain
             ?? await EnterOnce(command, person, registration with { Details = WithoutEmpty(details) }, cancellation)), cancellation);
     }
 
-    public async Task<Outcome<RegistrationView>> Admit(Command command, NewRegistration registration, DateOnly? day, CancellationToken cancellation)
+    public async Task<Outcome<RegistrationView>> Admit(
+        Command command, OrganisationId centre, RegistrantDetails details, int party, DateOnly? day, CancellationToken cancellation)
     {
-        var entered = await Enter(command, registration, cancellation);
-        return entered is { Succeeded: true, Value.Id: var id } && Journal.Durable.State.ArePeopleArriving(Clock.Now())
-            ? await Ticked(registrants.WithoutNames(command).Step("attend"), id, it => it.Attend(command.By, id, Clock.Now(), day), cancellation)
-            : entered;
+        var entered = await Enter(command, Journal.Durable.State.AdmissionFor(centre, details, party), cancellation);
+        if (entered is not { Succeeded: true, Value.Id: var id })
+        {
+            return entered;
+        }
+
+        // They are registered also if their day has not come. After a refusal, staff would add them a second time.
+        var step = registrants.WithoutNames(command).Step("attend");
+        var attended = await Ticked(step, id, it => it.Attend(command.By, id, Clock.Now(), day), CancellationToken.None);
+        return attended.Succeeded ? attended : entered;
     }
 
     public async Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation) =>
@@ -76,7 +84,11 @@ internal sealed partial class ActivityGrain
         return outcome.Select(it => it with { Details = null });
     }
 
-    public async Task<Outcome<RegistrationView>> Correct(Command command, RegistrationId id, RegistrantDetails details, CancellationToken cancellation)
+    public Task<Outcome<RegistrationView>> Correct(Command command, RegistrationId id, RegistrantDetails details, CancellationToken cancellation) =>
+        CorrectParty(command, id, details, party: null, cancellation);
+
+    public async Task<Outcome<RegistrationView>> CorrectParty(
+        Command command, RegistrationId id, RegistrantDetails details, int? party, CancellationToken cancellation)
     {
         var (who, isOwn, refusal) = await LookForDetails(command.By, id, cancellation);
         if ((refusal ?? (who is { IsEntered: true } ? null : ActivityRefusals.NotEntered)) is { } no)
@@ -109,30 +121,8 @@ internal sealed partial class ActivityGrain
             return tooLong;
         }
 
-        var corrected = await StoreCorrection(command, who, who with { Details = then }, [], cancellation);
+        var corrected = await StoreCorrection(command, who, who with { Details = then }, [], cancellation, party);
         return ReadsParticipants(command.By) ? corrected : corrected.Select(it => ForSender(command.By, it, details));
-    }
-
-    public async Task<Outcome<RegistrationView>> CorrectParty(
-        Command command, RegistrationId id, RegistrantDetails details, int? party, CancellationToken cancellation)
-    {
-        var (_, isOwn, refusal) = await LookForDetails(command.By, id, cancellation);
-        Decision<ActivityEvent> Decide(Activity activity) => party is { } people ? activity.Resize(id, people, Clock.Now()) : Decision.AlreadySo;
-        if ((refusal ?? Decide(Journal.Durable.State).Refusal) is { } impossible)
-        {
-            return impossible;
-        }
-
-        var corrected = await Correct(command, id, details, cancellation);
-        if (!corrected.Succeeded)
-        {
-            return corrected;
-        }
-
-        // If the last seat went in this moment, the caller still needs the new link. So the value stays beside the refusal.
-        var step = registrants.WithoutNames(command).Step("party");
-        var resized = await Record(isOwn ? registrants.Nobodys(step) : step, Decide, AppendExtras.Silent, cancellation);
-        return corrected with { Refusal = resized.Refusal, Value = corrected.Value with { Party = Journal.Durable.State.Seats.Find(id)!.Party } };
     }
 
     public async Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation)

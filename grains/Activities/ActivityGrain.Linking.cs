@@ -35,7 +35,8 @@ internal sealed partial class ActivityGrain
         var isSeatOnly = who.LinkOf(command.By) == LinkKind.Seat;
         var links = isSeatOnly ? who.Links with { Seat = registrants.Links.New(id, LinkKind.Seat, command) } : NewLinks(command, who);
         var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, SignUpMail.NewLink);
-        var replaced = await RecordNewLinks(command, isOwn, id, [PrivateLinks.Replace(who, links), .. mail], cancellation);
+        var replaced = await RecordStep(
+            command, isOwn, _ => new PrivateLinkReplaced(id), [PrivateLinks.Replace(who, links), .. mail], cancellation);
         var code = registrants.Links.NewCode(id, isOwn && !isSeatOnly ? LinkKind.Own : LinkKind.Seat, command);
         return replaced.Select(it => View(it, it.State.Seats.Find(id)!) with { PrivateCode = code });
     }
@@ -53,17 +54,30 @@ internal sealed partial class ActivityGrain
     /// <param name="corrected">The registrant with the corrected details.</param>
     /// <param name="besides">Additional statements for the same transaction.</param>
     /// <param name="cancellation">Cancels the wait.</param>
+    /// <param name="party">The number of people, for the same transaction; null to keep it.</param>
     private async Task<Outcome<RegistrationView>> StoreCorrection(
-        Command command, Registrant who, Registrant corrected, ImmutableArray<Statement> besides, CancellationToken cancellation)
+        Command command, Registrant who, Registrant corrected, ImmutableArray<Statement> besides, CancellationToken cancellation,
+        int? party = null)
     {
         var (id, was, then) = (who.Registration, who.Details!, corrected.Details!);
         var isOwn = who.LinkOf(command.By) is not null;
         var code = registrants.Links.NewCode(id, isOwn ? LinkKind.Own : LinkKind.Seat, command);
         ImmutableArray<Statement> correction = [Registrants.Correct(who, then), .. besides];
+        Decision<ActivityEvent> Resized(Activity activity) =>
+            party is { } people ? activity.Resize(id, people, Clock.Now()) : Decision.AlreadySo;
+
         if (Contact.HasOtherAddress(was, then) || Contact.HasOtherNumber(was, then))
         {
-            var replaced = await RecordNewLinks(command, isOwn, id, [.. correction, .. ForNewContact(command, who, then)], cancellation);
+            var replaced = await RecordStep(
+                command, isOwn, it => Resized(it).Then(_ => new PrivateLinkReplaced(id)),
+                [.. correction, .. ForNewContact(command, who, then)], cancellation);
             return replaced.Select(it => View(it, it.State.Seats.Find(id)!, corrected) with { PrivateCode = code });
+        }
+
+        if (party is not null && party != Journal.Durable.State.Seats.Find(id)!.Party)
+        {
+            var resized = await RecordStep(command, isOwn, Resized, correction, cancellation);
+            return resized.Select(it => View(it, it.State.Seats.Find(id)!, corrected));
         }
 
         if (!await store.TryWrite(correction, Clock.Now(), cancellation))
@@ -105,12 +119,14 @@ internal sealed partial class ActivityGrain
         Own = registrants.Links.New(who.Registration, LinkKind.Own, command), Seat = registrants.Links.New(who.Registration, LinkKind.Seat, command),
     };
 
-    private async Task<Outcome<Versioned<Activity>>> RecordNewLinks(
-        Command command, bool isOwn, RegistrationId id, ImmutableArray<Statement> statements, CancellationToken cancellation)
+    /// <summary>Records a decision together with changes to a registrant, without a trace of who that is.</summary>
+    private async Task<Outcome<Versioned<Activity>>> RecordStep(
+        Command command, bool isOwn, Func<Activity, Decision<ActivityEvent>> decide, ImmutableArray<Statement> statements,
+        CancellationToken cancellation)
     {
         var step = registrants.WithoutNames(command) with { Id = $"{command.Id}/link", Expected = null };
         var outcome = await Record(
-            isOwn ? registrants.Nobodys(step) : step, _ => new PrivateLinkReplaced(id), new([], statements) { NeedsNoHistory = true }, cancellation);
+            isOwn ? registrants.Nobodys(step) : step, decide, new([], statements) { NeedsNoHistory = true }, cancellation);
         return outcome.Refusal?.Code == ActivityRefusals.ComingMeanwhile.Code ? ActivityRefusals.ComingMeanwhile : outcome;
     }
 }

@@ -4,7 +4,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -201,7 +200,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         var day = HoursForm.Day(it.Query["dag"].ToString());
         var refusal = button switch
         {
-            "ny" => await Add(it, activity, day, cancellation),
+            "ny" => (await activity.Admit(it.Command(), it.Organisation, it.Registrant(), it.Party ?? 1, day, cancellation)).Refusal,
             "beskjed" => await Tell(it, activity, cancellation),
             "lenke" => (await activity.MakeDoorLink(it.Command(), cancellation)).Refusal,
             "trekk" => await activity.WithdrawDoorLink(it.Command(), cancellation),
@@ -273,17 +272,5 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         await grains.Mailer.LookNow(cancellation);
         var list = $"{request.At.Home}/aktiviteter/{id}/folk{QueryOf(HoursForm.Day(request.Query["dag"].ToString()))}";
         return DeskResponse.To(list, corrected.Value!.PrivateCode is null ? "lagret" : "lenke-byttet");
-    }
-
-    /// <summary>
-    /// Registers a participant, on a seat reserved for the organisation if there are any. Once people arrive, whoever is added is there, also if it is full.
-    /// </summary>
-    private static async Task<Refusal?> Add(DeskRequest it, IActivityGrain activity, DateOnly? day, CancellationToken cancellation)
-    {
-        var pools = (await activity.Get(it.By, cancellation)).Value?.Pools ?? [];
-        var mode = pools.FirstOrDefault()?.Mode ?? AttendanceMode.Physical;
-        OrganisationId? shareOf = pools.Any(pool => pool.Mode == mode && pool.Shares.Any(share => share.Centre == it.Organisation)) ? it.Organisation : null;
-        NewRegistration registration = new(mode, it.Party ?? 1, shareOf, null, null) { Details = it.Registrant() };
-        return (await activity.Admit(it.Command(), registration, day, cancellation)).Refusal;
     }
 }

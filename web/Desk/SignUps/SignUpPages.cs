@@ -89,10 +89,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
     }
 
-    private Task<DeskResponse> ShowOwn(DeskRequest it, CancellationToken cancellation) => ShowOwn(it, it.Values["kode"], cancellation);
-
-    private async Task<DeskResponse> ShowOwn(DeskRequest it, string code, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { } activity
+    private async Task<DeskResponse> ShowOwn(DeskRequest it, CancellationToken cancellation) =>
+        await Find(it, cancellation) is { } activity && it.Values.TryGetValue("kode", out var code)
             && (await grains.Activity(activity.Id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is [var mine, ..]
             ? await renderer.Desk<OwnSignUpPage>(
                 it.At, new OwnRegistrationModel(
@@ -176,7 +174,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
         var corrected = await grains.Activity(id).CorrectParty(command, mine.Id, request.CorrectedRegistrant(), request.Party, cancellation);
         return corrected.Succeeded ? await Saved(request, id, corrected.Value.PrivateCode, cancellation)
-            : await ShowOwn(request.With(corrected.Refusal), corrected.Value?.PrivateCode ?? request.Values["kode"], cancellation);
+            : await ShowOwn(request.With(corrected.Refusal), cancellation);
     }
 
     /// <summary>Leads to the participant's page again, at its new link if the request made one.</summary>
