@@ -145,12 +145,14 @@ internal sealed class ConsultationEndpoints : IEndpoints
         (await grains.Consultation(id).SectionAt(caller, number, version, cancellation)).ToResult(SectionResponse.From);
 
     private static async Task<ApiResult<JointResponseResponse>> Freeze(
-        ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Freeze(write.Command, cancellation)).ToResult(JointResponseResponse.From);
+        ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
+            : await grains.Consultation(id).Freeze(write.Command, cancellation)).ToResult(JointResponseResponse.From);
 
     private static async Task<ApiResult<JointResponseResponse>> Sign(
-        ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).BeginSigning(write.Command, cancellation)).ToResult(JointResponseResponse.From);
+        ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
+            : await grains.Consultation(id).BeginSigning(write.Command, cancellation)).ToResult(JointResponseResponse.From);
 
     private static async Task<ApiResult<JointResponseResponse>> EndSigning(
         ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>

@@ -66,8 +66,9 @@ internal sealed class SubmissionEndpoints : IEndpoints
         (await grains.Consultation(id).SubmittedFile(caller.ForResponses(), cancellation)).ToResult(id);
 
     private static async Task<ApiResult<SubmissionResponse>> Change(
-        ConsultationId id, Write<SubmissionPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ChangeSubmission(write.Command with { Expected = null }, write.Command.Expected, write.Body.ToChange(), cancellation))
+        ConsultationId id, Write<SubmissionPatch> write, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation) =>
+        (await grains.Consultation(id).ChangeSubmission(
+            write.Command with { Expected = null }, write.Command.Expected, write.Body.ToChange(clock.GetUtcNow()), cancellation))
             .ToResult(SubmissionResponse.From, "full");
 
     private static async Task<ApiResult<SubmissionResponse>> RecordOutcome(

@@ -39,7 +39,11 @@ internal sealed record SubmissionRequest
     /// <summary>Whom the issuer can ask. Is in the file, which becomes public.</summary>
     public ResponseContactRecord? Contact { get; init; }
 
-    public NewSubmission ToSubmission() => new(Format, Channel, Receipt, Reference, PublishedUrl, At, Contact?.ToContact());
+    /// <summary>True if the file has yet to be sent to the issuer. The lead has a task until it says that it was <c>sent</c>.</summary>
+    public bool? Unsent { get; init; }
+
+    public NewSubmission ToSubmission() =>
+        new(Format, Channel, Receipt, Reference, PublishedUrl, At, Contact?.ToContact()) { IsUnsent = Unsent is true };
 }
 
 /// <summary>A contact person. Telephone number and e-mail address are those in the centre's profile by default.</summary>
@@ -79,7 +83,11 @@ internal sealed record SubmissionPatch : IMergePatch
     /// <summary>True to erase all earlier channels, receipts, references and outcomes permanently.</summary>
     public bool? EraseEarlier { get; init; }
 
-    public SubmissionChange ToChange() => new(Channel, Receipt, Reference, PublishedUrl) { ErasesEarlier = EraseEarlier is true };
+    /// <summary>True if a file that was <c>unsent</c> has been sent now.</summary>
+    public bool? Sent { get; init; }
+
+    public SubmissionChange ToChange(DateTimeOffset now) =>
+        new(Channel, Receipt, Reference, PublishedUrl) { ErasesEarlier = EraseEarlier is true, SentAt = Sent is true ? now : null };
 }
 
 /// <summary>A request made in the response, and its outcome.</summary>

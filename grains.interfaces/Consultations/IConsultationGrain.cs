@@ -76,6 +76,12 @@ public interface IConsultationGrain : ITells, IActsWhenDue
     /// <summary>Starts sign-off, in which centres give their verdicts. Idempotent.</summary>
     [Alias("begin-signing")] Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation);
 
+    /// <summary>
+    /// Confirms findings and freezes the text or starts sign-off, in one transaction. While a section has other findings,
+    /// only the confirmations are recorded, and it returns <c>response.findings_open</c>. Idempotent.
+    /// </summary>
+    [Alias("advance")] Task<Outcome<ResponseView>> Advance(Command command, ReviewedStep review, CancellationToken cancellation);
+
     /// <summary>Ends sign-off when the quorum is reached, without the verdicts that are missing. For the lead. Idempotent.</summary>
     [Alias("end-signing")] Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation);
 

@@ -132,6 +132,15 @@ internal sealed partial class ConsultationGrain(
         Answer(command, it => it.Response.BeginSigning(command.By, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()), AppendExtras.None,
             cancellation);
 
+    public async Task<Outcome<ResponseView>> Advance(Command command, ReviewedStep review, CancellationToken cancellation)
+    {
+        var outcome = await Answer(
+            command, it => it.Response.Advance(command.By, review, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
+            AppendExtras.None, cancellation);
+        var before = review.Step == LockingStep.Freeze ? ResponseState.Drafting : ResponseState.Frozen;
+        return outcome.Value?.State == before ? ConsultationRefusals.FindingsOpen : outcome;
+    }
+
     public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
         Answer(command, it => it.Response.EndSigning(command.By, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()), AppendExtras.None, cancellation);
 

@@ -1,5 +1,7 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.PersonalData;
+using NetworkBackend.Shared.Journals;
 using static NetworkBackend.Tests.Consultations.Example;
 
 namespace NetworkBackend.Tests.Consultations;
@@ -103,6 +105,41 @@ public class LookingForPersonalData
         var many = string.Join('\n', Enumerable.Range(0, 501).Select(it => $"kari{it}@example.org"));
         Assert.Equal("finding.too_many", Word(Begun.Write(Kbt, 1, many)));
     }
+
+    [Theory]
+    [InlineData(LockingStep.Freeze, ResponseState.Frozen), InlineData(LockingStep.BeginSigning, ResponseState.Signing)]
+    public void confirms_and_takes_the_step_in_one_decision(LockingStep step, ResponseState reached)
+    {
+        var before = step == LockingStep.Freeze ? found : found.Frozen();
+        Assert.Equal("response.findings_open", Word(Advance(before, Person(Kbt), step)));
+        Assert.Equal("response.not_lead", Word(Advance(before, Person(Varres), step, finding)));
+        Assert.Equal("finding.person_required", Word(Advance(before, Editor(Kbt), step, finding)));
+
+        var after = before.After(Advance(before, Person(Kbt), step, finding, finding, new("fnd-aaaaaaaaaaaa")));
+
+        Assert.Equal((reached, finding), (after.Response.State, after.Response.Confirmed.Single()));
+        Assert.Equal("so", Word(Advance(after, Person(Kbt), step, finding)));
+    }
+
+    [Fact]
+    public void keeps_confirmations_and_waits_for_what_was_written_meanwhile()
+    {
+        var written = found.After(found.Write(Kbt, 2, Called));
+        var after = written.After(Advance(written, Person(Kbt), LockingStep.Freeze, finding));
+        Assert.Equal((ResponseState.Drafting, finding), (after.Response.State, after.Response.Confirmed.Single()));
+        Assert.Equal("response.not_frozen", Word(Advance(written, Person(Kbt), LockingStep.BeginSigning, finding)));
+    }
+
+    [Fact]
+    public void freezes_again_without_waiting_for_the_words_of_another_centre()
+    {
+        var dissent = Signing.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) };
+        var reopened = Signing.After(Signing.Judge(dissent, Called)).After(it => it.Reopen(Editor(Kbt), "Uenighet", "hash", Signing.Plan, null, Noon));
+        Assert.Equal(ResponseState.Frozen, reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State);
+    }
+
+    private static Decision<ConsultationEvent> Advance(Consultation state, Caller by, LockingStep step, params FindingId[] confirmed) =>
+        state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, notOpen: null, Noon);
 
     private static Consultation Sign(Consultation begun) => begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
 }

@@ -9,6 +9,7 @@ using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
@@ -48,7 +49,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             { Buttons = ["opp", "ned", "slett", "hent"] },
         new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
         new("beginResponse", "POST", "/desk/{organisation}/svar/{id}/start", Role.Editor, Start),
-        new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, Move)
+        new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
             { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp"] },
         new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
         new("confirmFinding", "POST", "/desk/{organisation}/svar/{id}/funn/{finding}", Role.Editor, ConfirmFinding),
@@ -111,9 +112,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         {
             "slett" => await consultation.DeleteSection(it.Command(), section, cancellation),
             "opp" when place > 0 => await consultation.MoveSection(it.Command(), section, numbers[place - 1], cancellation),
-            "ned" => await consultation.MoveSection(it.Command(), section, place + 2 < numbers.Count ? numbers[place + 2] : null, cancellation),
+            "ned" when place >= 0 =>
+                await consultation.MoveSection(it.Command(), section, place + 2 < numbers.Count ? numbers[place + 2] : null, cancellation),
             "hent" => await consultation.MoveSection(it.Command(), section, null, cancellation),
-            _ => response,
+            "opp" => response,
+            _ => it.At.Words.UnknownButton,
         };
         return arranged.Succeeded ? DeskResponse.To($"{it.At.Home}/svar/{id}", it.Button == "slett" ? "del-slettet" : "del-flyttet")
             : await Show(it.With(arranged.Refusal), cancellation);
@@ -154,52 +157,43 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         return (await consultation.BeginResponse(it.Command(), response, cancellation)).Refusal;
     }, cancellation);
 
-    /// <summary>
-    /// Freezes the text, starts or ends sign-off, reopens the text, abandons the response, or says whether the centre wants to answer. Before the first two, a
-    /// person reviews possible personal data, because afterwards a correction takes new signatures.
-    /// </summary>
-    private async Task<DeskResponse> Move(DeskRequest it, CancellationToken cancellation) =>
-        it.Button is "las" or "signering" && await Review(it, cancellation) is { } question ? question : await Take(it, cancellation);
+    /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
+    private async Task<DeskResponse> Move(DeskRequest it, ConsultationId id, CancellationToken cancellation)
+    {
+        if (it.Button is not ("las" or "signering"))
+        {
+            return await Take(it, cancellation);
+        }
+
+        if (it.Has(PersonalDataQuestion.Correct))
+        {
+            var reopened = await grains.Consultation(id).Reopen(it.Command(), it.At.Words.ReasonForCorrecting, cancellation);
+            return reopened.Succeeded ? DeskResponse.To(SectionIn(it, id, it.Number("del") ?? 1)) : await Show(it.With(reopened.Refusal), cancellation);
+        }
+
+        var confirmed = PersonalDataQuestion.ConfirmedIn(it.Form).Where(text => FindingId.TryFrom(text, out _)).Select(text => new FindingId(text));
+        ReviewedStep step = new(it.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning, [.. confirmed]);
+        var refusal = (await grains.Consultation(id).Advance(it.Command(), step, cancellation)).Refusal;
+        var question = refusal?.Code == "response.findings_open" ? await AskAboutFindings(it, id, cancellation) : null;
+        return question ?? await After(it, id, refusal, cancellation);
+    }
 
     private Task<DeskResponse> Take(DeskRequest it, CancellationToken cancellation) => Step(it, async consultation => it.Button switch
     {
         "ikke" => (await consultation.Decline(it.Command(), it.Organisation, cancellation)).Refusal,
         "likevel" => (await consultation.Reconsider(it.Command(), it.Organisation, cancellation)).Refusal,
         "nok" => (await consultation.EndSigning(it.Command(), cancellation)).Refusal,
-        "las" => (await consultation.Freeze(it.Command(), cancellation)).Refusal,
-        "signering" => (await consultation.BeginSigning(it.Command(), cancellation)).Refusal,
         "apne" => (await consultation.Reopen(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         "gi-opp" => (await consultation.Abandon(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         _ => it.At.Words.UnknownButton,
     }, cancellation);
 
-    /// <summary>Confirms the findings that the form names, and asks about the others; null if none are left.</summary>
-    private async Task<DeskResponse?> Review(DeskRequest it, CancellationToken cancellation)
+    /// <summary>Asks about the unconfirmed findings in the sections; null if none are left.</summary>
+    private async Task<DeskResponse?> AskAboutFindings(DeskRequest it, ConsultationId id, CancellationToken cancellation)
     {
-        if (it.Id<ConsultationId>() is not { } id)
-        {
-            return null;
-        }
-
         var consultation = grains.Consultation(id);
-        if (it.Has(PersonalDataQuestion.Correct))
-        {
-            var reopened = await consultation.Reopen(it.Command(":correct"), it.At.Words.ReasonForCorrecting, cancellation);
-            return reopened.Succeeded ? DeskResponse.To(SectionIn(it, id, it.Number("del") ?? 1)) : await Show(it.With(reopened.Refusal), cancellation);
-        }
-
-        foreach (var confirmed in PersonalDataQuestion.ConfirmedIn(it.Form))
-        {
-            if (FindingId.TryFrom(confirmed, out var finding)
-                && await consultation.ConfirmFinding(it.Command($":{finding}"), finding, cancellation) is { Succeeded: false, Refusal: { } refusal }
-                && refusal.Kind != RefusalKind.NotFound)
-            {
-                return await Show(it.With(refusal), cancellation);
-            }
-        }
-
-        var findings = (await consultation.Findings(it.By, false, 0, AtOnce, cancellation)).Value;
-        if (findings.IsDefaultOrEmpty || (await consultation.Response(it.By, cancellation)).Value is not { } response)
+        var findings = (await consultation.Findings(it.By, false, 0, AtOnce, cancellation)).OrEmpty().RemoveAll(one => one.Section is null);
+        if (findings is not [{ Section: { } first }, ..] || (await consultation.Response(it.By, cancellation)).Value is not { } response)
         {
             return null;
         }
@@ -207,10 +201,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         // A locked text has to be opened again first, which the button does.
         var passages = findings.Select(finding => new MarkedPassage(finding.Part?.Excerpt ?? "", [(0, finding.Part?.Excerpt.Length ?? 0)], [finding.Kind])
         {
-            Title = finding.Centre is { } centre ? it.At.Site.NameOf(centre) : response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
+            Title = response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
             Link = response.State == ResponseState.Drafting && finding.Section is { } section ? SectionIn(it, id, section) : null,
         });
-        var first = findings.FirstOrDefault(finding => finding.Section is not null)?.Section ?? 1;
         var fields = it.Form.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
             .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));
         PersonalDataQuestion question = new(it.Path, [.. fields], [.. passages], [.. findings.Select(finding => finding.Id.Value)]) { IsStep = true };
@@ -242,11 +235,6 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
     /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
     private Task<DeskResponse> KeepReceipt(DeskRequest it, CancellationToken cancellation) => Step(it, async consultation =>
     {
-        if (it.Button == "sendt")
-        {
-            return (await consultation.ChangeSubmission(it.Command(), null, new(null, null, null, null) { SentAt = it.At.Site.Now }, cancellation)).Refusal;
-        }
-
         var points =
             from field in it.Form.Keys
             where field.StartsWith("punkt-", StringComparison.Ordinal)
@@ -254,9 +242,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             let asked = it.Line(field, OutcomePointLimits.Asked)
             where asked.Length > 0
             select new OutcomePoint(asked, it.Choice($"utfall-{number}", OutcomeOfPoint.None), it.TextOrNull($"merknad-{number}", OutcomePointLimits.Note));
-        SubmissionChange change = new(null, it.LineOrNull("kvittering", SubmissionChangeLimits.Receipt), null, it.Address("adresse") ?? "")
+
+        // The form that says that it was sent has no fields, and must clear none.
+        var address = it.Has("adresse") ? it.Address("adresse") ?? "" : null;
+        SubmissionChange change = new(Channel: null, it.LineOrNull("kvittering", SubmissionChangeLimits.Receipt), Reference: null, address)
         {
-            Outcome = [.. points], ErasesEarlier = it.ErasesEarlier,
+            Outcome = PublicForm.FieldsOf(it, "punkt-").Any() ? [.. points] : null,
+            SentAt = it.Button == "sendt" ? it.At.Site.Now : null,
+            ErasesEarlier = it.ErasesEarlier,
         };
         return (await consultation.ChangeSubmission(it.Command(), null, change, cancellation)).Refusal;
     }, cancellation);
@@ -275,16 +268,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         it.Id<ConsultationId>() is { } id && (await grains.Consultation(id).Export(it.By, ResponseFormat.Html, cancellation)).Value is { } file
             ? DeskResponse.ToPrint([file.Content], $"{it.At.Home}/svar/{id}", it.At.Words) : DeskResponse.To($"{it.At.Home}/svar");
 
-    private async Task<DeskResponse> Step(DeskRequest it, Func<IConsultationGrain, Task<Refusal?>> take, CancellationToken cancellation)
-    {
-        if (it.Id<ConsultationId>() is not { } id)
-        {
-            return DeskResponse.To($"{it.At.Home}/svar");
-        }
+    private async Task<DeskResponse> Step(DeskRequest it, Func<IConsultationGrain, Task<Refusal?>> take, CancellationToken cancellation) =>
+        it.Id<ConsultationId>() is { } id ? await After(it, id, await take(grains.Consultation(id)), cancellation) : it.ToSection();
 
-        return await take(grains.Consultation(id)) is { } refusal ? await Show(it.With(refusal), cancellation)
-            : DeskResponse.To($"{it.At.Home}/svar/{id}", "lagret");
-    }
+    private async Task<DeskResponse> After(DeskRequest request, ConsultationId id, Refusal? refusal, CancellationToken cancellation) =>
+        refusal is null ? DeskResponse.To($"{request.At.Home}/svar/{id}", "lagret") : await Show(request.With(refusal), cancellation);
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
     private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)

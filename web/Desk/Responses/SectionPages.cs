@@ -101,7 +101,8 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
     private async Task<DeskResponse> Erase(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
-        var (part, number) = request.Number("hva") is { } comment ? (ResponsePart.Comment, comment) : (ResponsePart.Section, shown.Number);
+        var (part, number) = request.Text("hva").Length > 0 ? (ResponsePart.Comment, request.Number("hva") ?? 0)
+            : (ResponsePart.Section, shown.Number);
         var erased = await grains.Consultation(shown.Hearing.Id).Redact(
             request.Command(), new(part, number, Version: null, Centre: null, request.At.Words.ErasedByCentre), cancellation);
         return erased.Succeeded ? DeskResponse.To(request.Path, "slettet") : await Page(request.At.With(erased.Refusal), shown);
