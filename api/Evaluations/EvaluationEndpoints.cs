@@ -63,9 +63,14 @@ internal sealed class EvaluationEndpoints : IEndpoints
         (await grains.Evaluation(id).Close(write.Command, cancellation)).ToResult(EvaluationResponse.From);
 
     private static async Task<ApiResult<ResultsResponse>> Redact(
-        ActivityId id, Write<RedactEvaluationRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).Redact(write.Command with { Expected = null }, write.Body.Text, write.Body.Reason, cancellation))
-            .ToResult(ResultsResponse.From);
+        ActivityId id, Write<RedactEvaluationRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var (evaluation, command, body) = (grains.Evaluation(id), write.Command with { Expected = null }, write.Body);
+        var outcome = body.Words is { } words
+            ? await evaluation.RedactWords(command, body.Text ?? "", words, body.Reason, cancellation)
+            : await evaluation.Redact(command, body.Text, body.Reason, cancellation);
+        return outcome.ToResult(ResultsResponse.From);
+    }
 
     private static async Task<ApiResult<ResultsResponse>> Results(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Evaluation(id).Results(caller.ForActivities(), cancellation)).ToResult(ResultsResponse.From);

@@ -18,7 +18,7 @@ internal static class EvaluationOperations
     public static Operation CloseEvaluation { get; } = Operation.Write(
         "closeEvaluation", "Closes an evaluation and returns its results.", "activities.write").For(editors);
     public static Operation RedactEvaluation { get; } = Operation.Write(
-        "redactEvaluation", "Permanently removes free-text answers from a closed evaluation.", "activities.write").For(editors);
+        "redactEvaluation", "Permanently removes free-text answers, or words of one, from a closed evaluation.", "activities.write").For(editors);
     public static Operation GetEvaluationResults { get; } = Operation.Read(
         "getEvaluationResults", "Returns an evaluation's results. Organisers see them after it closes, everybody after the activity is reported.");
     public static Operation ListCommonQuestions { get; } = Operation.Read("listCommonQuestions", "Lists the standard questions that all evaluations can use.");

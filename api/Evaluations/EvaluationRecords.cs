@@ -54,8 +54,12 @@ internal sealed record EvaluationRequest
 internal sealed record RedactEvaluationRequest
 {
     /// <summary>The answer, exactly as the results have it. Omit it to erase all, also those that too few gave to be shown.</summary>
-    [StringLength(EvaluationAnswerLimits.Text, MinimumLength = 1)]
+    [StringLength(2 * EvaluationAnswerLimits.Text + 1, MinimumLength = 1)] // a gap can be longer than the word that it replaced
     public string? Text { get; init; }
+
+    /// <summary>Erases only these whole words or phrases of <c>text</c>, in upper or lower case. Each becomes <c>[…]</c>.</summary>
+    [MinLength(1), MaxLength(50), Each(1, 1000)]
+    public ImmutableArray<string>? Words { get; init; }
 
     /// <summary>The reason, for the audit log. It must not repeat the erased content.</summary>
     [StringLength(CommandTextLimits.RedactionReason, MinimumLength = 1)]

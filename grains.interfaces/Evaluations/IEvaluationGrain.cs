@@ -62,6 +62,10 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <param name="reason">Why, for the audit log.</param>
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("redact")] Task<Outcome<EvaluationResults>> Redact(Command command, string? text, string reason, CancellationToken cancellation);
+
+    /// <summary>As <see cref="Redact"/> for some words or phrases of one answer. Each becomes <c>[…]</c>, and the rest stays.</summary>
+    [Alias("redact-words")] Task<Outcome<EvaluationResults>> RedactWords(
+        Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation);
 }
 
 /// <summary>Compares results across activities.</summary>

@@ -31,6 +31,9 @@ internal sealed record Evaluation
     /// <summary>The hashes of erased answers.</summary>
     public ImmutableArray<string> Redacted { get; init; } = [];
 
+    /// <summary>Those of them of which a part is left, under another hash.</summary>
+    public ImmutableArray<string> Shortened { get; init; } = [];
+
     [JsonIgnore]
     public DateTimeOffset? NextDue => Version == 0 || IsClosed ? null : Until;
 
@@ -67,18 +70,26 @@ internal sealed record Evaluation
         Version > 0 ? Decision.AlreadySo : Plan(standing, basedOn: 0, UsualEvaluation.Of(activity, now), standing.Language, now);
 
     /// <summary>Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.</summary>
-    public Decision<EvaluationEvent> Redact(ActivityStanding standing, string? hash, string reason)
+    /// <param name="standing">The activity's state as the caller sees it.</param>
+    /// <param name="hashes">The hashes that the answer is stored under; null for all answers.</param>
+    /// <param name="reason">Why, for the audit log.</param>
+    /// <param name="replacement">The hash of what is left of the answer; null if nothing is.</param>
+    public Decision<EvaluationEvent> Redact(
+        ActivityStanding standing, ImmutableArray<string>? hashes, string reason, string? replacement = null)
     {
-        ImmutableArray<string> meant = hash is null ? [.. Tallies.Values.SelectMany(it => it.Texts)] : [hash];
+        var meant = hashes ?? [.. Tallies.Values.SelectMany(it => it.Texts)];
         ImmutableArray<string> left = [.. meant.Except(Redacted).Order(StringComparer.Ordinal)];
         return standing switch
         {
             { NotArranging: { } refusal } => refusal,
             _ when Version == 0 => EvaluationRefusals.NotFound,
             _ when !IsClosed => EvaluationRefusals.NotClosed,
-            _ when hash is not null && !Questions.Any(it => Shown(it.Key)?.Texts.Contains(hash) == true) => EvaluationRefusals.NoSuchAnswer,
+            _ when hashes is not null && meant.Except(ShownTexts()).Any() => EvaluationRefusals.NoSuchAnswer,
+
+            // A colleague has removed words meanwhile. A success would hide that the rest is still there.
+            _ when hashes is not null && meant.Any(Shortened.Contains) => EvaluationRefusals.NoSuchAnswer,
             _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
-            _ => left.IsEmpty ? Decision.AlreadySo : new EvaluationRedacted(left, reason),
+            _ => left.IsEmpty ? Decision.AlreadySo : new EvaluationRedacted(left, reason, replacement),
         };
     }
 
@@ -132,6 +143,9 @@ internal sealed record Evaluation
     public Tally? Shown(string key) =>
         IsClosed && Answered >= HiddenBelow && Tallies.GetValueOrDefault(key) is { } tally && tally.Answered >= HiddenBelow ? tally : null;
 
+    /// <summary>The hashes of the free-text answers that organisers see, or saw before they were erased.</summary>
+    public IEnumerable<string> ShownTexts() => Questions.SelectMany(it => Shown(it.Key)?.Texts ?? []).Distinct();
+
     public Evaluation With(EvaluationEvent change) => change switch
     {
         EvaluationPlanned it => this with { Questions = it.Questions, Until = it.Until, HiddenBelow = it.HiddenBelow, Version = Version + 1 },
@@ -139,7 +153,13 @@ internal sealed record Evaluation
             this with { Answered = Answered + 1,
             Tallies = it.Answers.Aggregate(Tallies, (all, answer) => all.SetItem(answer.Key, TallyOf(answer.Key).With(answer))) },
         EvaluationClosed it => this with { IsClosed = true, HiddenBelow = it.HiddenBelow ?? HiddenBelow, Version = Version + 1 },
-        EvaluationRedacted it => this with { Redacted = Redacted.AddRange(it.Hashes), Version = Version + 1 },
+        EvaluationRedacted it => this with
+        {
+            Redacted = Redacted.AddRange(it.Hashes),
+            Shortened = it.Replacement is null ? Shortened : Shortened.AddRange(it.Hashes),
+            Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(it)),
+            Version = Version + 1,
+        },
         _ => this,
     };
 
@@ -179,6 +199,10 @@ internal sealed record Tally(int Answered, ImmutableArray<int> Counts, Immutable
         Answered + 1,
         answer.Value is { } value ? Counts.SetItem(value - 1, Counts[value - 1] + 1) : Counts,
         answer.TextHash is { } hash ? Texts.Insert(PlaceOf(hash), hash) : Texts);
+
+    /// <summary>What is left of an answer follows the erased one, so it keeps its place in the results.</summary>
+    public Tally With(EvaluationRedacted erased) => erased.Replacement is not { } left ? this
+        : this with { Texts = [.. Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, left } : [it])] };
 
     /// <summary>The hashes are sorted already, so a binary search finds the position.</summary>
     private int PlaceOf(string hash) => Texts.BinarySearch(hash, StringComparer.Ordinal) is var found && found < 0 ? ~found : found;

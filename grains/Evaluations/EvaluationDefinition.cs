@@ -32,6 +32,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         EvaluationCodesMade it => $"created {it.Count} codes for the evaluation of the activity {id}",
         EvaluationAnswered => $"answered the evaluation of the activity {id}",
         EvaluationClosed => $"closed the evaluation of the activity {id}",
+        EvaluationRedacted { Replacement: not null } => $"erased words of an answer in the evaluation of the activity {id}",
         EvaluationRedacted => $"erased answers in the evaluation of the activity {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
@@ -40,7 +41,7 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
     public EvaluationEvent Shown(EvaluationEvent change) => change switch
     {
         EvaluationAnswered => new EvaluationAnswered([]),
-        EvaluationRedacted it => it with { Hashes = [] },
+        EvaluationRedacted it => it with { Hashes = [], Replacement = it.Replacement is null ? null : "" },
         _ => change,
     };
 

@@ -31,7 +31,10 @@ internal sealed record EvaluationAnswered(ImmutableArray<GivenAnswer> Answers) :
 internal sealed record EvaluationClosed(DateTimeOffset Dated, bool IsPublic = false, int? HiddenBelow = null) : EvaluationEvent;
 
 /// <summary>Free-text answers with these hashes were erased.</summary>
-internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason) : EvaluationEvent;
+/// <param name="Hashes">Their hashes.</param>
+/// <param name="Reason">Why.</param>
+/// <param name="Replacement">The hash of the text that is left, if only some words were erased.</param>
+internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason, string? Replacement = null) : EvaluationEvent;
 
 /// <summary>An answer to one question.</summary>
 /// <param name="Key">The question's key.</param>

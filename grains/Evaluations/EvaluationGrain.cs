@@ -92,21 +92,15 @@ internal sealed class EvaluationGrain(
         }
     }
 
-    public async Task<Outcome<EvaluationResults>> Redact(Command command, string? text, string reason, CancellationToken cancellation)
-    {
-        var standing = await Standing(command.By, cancellation);
-        if (!standing.Succeeded)
-        {
-            return standing.Refusal;
-        }
+    public Task<Outcome<EvaluationResults>> Redact(Command command, string? text, string reason, CancellationToken cancellation) =>
+        Erase(command, text, left: null, reason, cancellation);
 
-        var hash = text is null ? null : WrittenText.Hash("", text.Trim());
-        var outcome = await RecordAndErase(
-            command, it => it.Redact(standing.Value, hash, reason),
-            (_, events) => Task.FromResult(new ErasurePlan<EvaluationEvent>(
-                Decision.AlreadySo, ErasedTexts.Of(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []))),
-            it => it.Version, cancellation);
-        return await outcome.Then(it => Results(it.State, standing.Value.IsOrganiser, cancellation));
+    public async Task<Outcome<EvaluationResults>> RedactWords(
+        Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation)
+    {
+        // Salted, because an answer that was erased before can have had the same words.
+        return ShortenedAnswer.Of(text.Trim(), words) is { } left
+            ? await Erase(command, text, WrittenText.Salted(left), reason, cancellation) : EvaluationRefusals.NoSuchWords;
     }
 
     protected override Task HandleDue(CancellationToken cancellation)
@@ -128,14 +122,46 @@ internal sealed class EvaluationGrain(
         return outcome.Select(it => View(it.State, standing.Value));
     }
 
+    private async Task<Outcome<EvaluationResults>> Erase(
+        Command command, string? text, StoredText? left, string reason, CancellationToken cancellation)
+    {
+        var standing = await Standing(command.By, cancellation);
+        if (!standing.Succeeded)
+        {
+            return standing.Refusal;
+        }
+
+        ImmutableArray<string>? hashes = text is null ? null : await HashesOf(text.Trim(), cancellation);
+        var outcome = await RecordAndErase(
+            command, it => it.Redact(standing.Value, hashes, reason, left?.Hash), PlanErasure, it => it.Version, cancellation);
+        return await outcome.Then(it => Results(it.State, standing.Value.IsOrganiser, cancellation));
+
+        Task<ErasurePlan<EvaluationEvent>> PlanErasure(Evaluation _, ImmutableArray<EvaluationEvent> events)
+        {
+            var extras = ErasedTexts.Of(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []);
+            return Task.FromResult(new ErasurePlan<EvaluationEvent>(Decision.AlreadySo, extras with { Texts = left is null ? [] : [left] }));
+        }
+    }
+
+    /// <summary>Finds shown answers by their text. Forms change line ends, and shortened answers have salted hashes.</summary>
+    private async Task<ImmutableArray<string>> HashesOf(string text, CancellationToken cancellation)
+    {
+        await Journal.Settled(cancellation);
+        var shown = await ReadTexts([.. Journal.Durable.State.ShownTexts()], cancellation);
+        var same = shown.Values.Where(it => it.Body.ReplaceLineEndings() == text.ReplaceLineEndings());
+        return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
+    }
+
+    private async Task<ImmutableDictionary<string, StoredText>> ReadTexts(string[] hashes, CancellationToken cancellation) =>
+        hashes.Length == 0 ? ImmutableDictionary<string, StoredText>.Empty : await store.ReadTexts(Journal.Stream, hashes, cancellation);
+
     private EvaluationView View(Evaluation of, ActivityStanding standing) => new(
         Id, of.Version, of.Questions, of.Until, of.ThresholdFor(standing), of.IsOpen(standing, Clock.Now()), of.IsClosed,
         standing.IsOrganiser ? of.Answered : null);
 
     private async Task<EvaluationResults> Results(Evaluation of, bool isFull, CancellationToken cancellation)
     {
-        string[] hashes = [.. isFull ? of.Questions.SelectMany(it => of.Shown(it.Key)?.Texts ?? []).Distinct() : []];
-        var texts = hashes.Length == 0 ? ImmutableDictionary<string, StoredText>.Empty : await store.ReadTexts(Journal.Stream, hashes, cancellation);
+        var texts = await ReadTexts(isFull ? [.. of.ShownTexts()] : [], cancellation);
         return of.Answered < of.HiddenBelow ? new(Id, of.Version, of.HiddenBelow, null, [], isFull)
             : new(Id, of.Version, of.HiddenBelow, of.Answered, [.. of.Questions.Select(it => Result(it, of.Shown(it.Key), texts))], isFull);
     }

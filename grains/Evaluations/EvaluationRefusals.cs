@@ -40,5 +40,8 @@ internal static class EvaluationRefusals
     public static Refusal NoSuchAnswer { get; } = new(
         RefusalKind.Invalid, "evaluation.no_such_answer", "The results have no such answer. Send its whole text, exactly as the results have it.");
 
+    public static Refusal NoSuchWords { get; } = new(
+        RefusalKind.Invalid, "evaluation.no_such_words", "Send the answer as `text`, and in `words` only whole words or phrases that it has.");
+
     public static Refusal Stale(int version) => CommonRefusals.Stale(version);
 }

@@ -51,6 +51,8 @@ internal sealed partial class MarkedStory
                 Programme = [plan.Programme[0] with { Title = "Innlegg", Track = null, Room = null, Speakers = [] }],
             });
             await Done(Grains.Proceedings(id).Write(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default));
+            var named = (await Done(Grains.Evaluation(id).Results(leader, default))).Questions.SelectMany(it => it.Texts).First();
+            await Done(Grains.Evaluation(id).RedactWords(By(), named, [named], Why, default));
             await Done(Grains.Evaluation(id).Redact(By(), text: null, Why, default));
         };
     }

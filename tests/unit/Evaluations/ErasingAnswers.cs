@@ -19,17 +19,41 @@ public class ErasingAnswers
     private static readonly Evaluation closed = open.With(new EvaluationClosed(default(DateTimeOffset)));
 
     [Fact]
-    public void waits_until_it_is_closed() => Assert.Equal("evaluation.not_closed", open.Redact(organiser, "a", "Navn").Refusal?.Code);
+    public void waits_until_it_is_closed() => Assert.Equal("evaluation.not_closed", open.Redact(organiser, ["a"], "Navn").Refusal?.Code);
 
     [Theory, InlineData("hidden"), InlineData("unknown")]
     public void does_not_tell_a_hidden_answer_from_none(string hash) =>
-        Assert.Equal("evaluation.no_such_answer", closed.Redact(organiser, hash, "Navn").Refusal?.Code);
+        Assert.Equal("evaluation.no_such_answer", closed.Redact(organiser, [hash], "Navn").Refusal?.Code);
 
     [Theory, InlineData("b", "b"), InlineData(null, "a b hidden")]
     public void erases_once_and_keeps_the_counts(string? hash, string expected)
     {
-        var erased = closed.With(closed.Redact(organiser, hash, "Navn").Events);
+        var erased = closed.With(closed.Redact(organiser, hash is null ? null : [hash], "Navn").Events);
         Assert.Equal((expected, 3), (string.Join(' ', erased.Redacted), erased.Shown("best")!.Answered));
-        Assert.True(erased.Redact(organiser, hash, "Navn") is { Refusal: null, Events: [] });
+        Assert.True(erased.Redact(organiser, hash is null ? null : [hash], "Navn") is { Refusal: null, Events: [] });
     }
+
+    [Fact]
+    public void keeps_what_is_left_in_its_place_until_that_is_erased_too()
+    {
+        var shortened = closed.With(closed.Redact(organiser, ["b"], "Navn", replacement: "0").Events);
+
+        Assert.Equal(["a", "0", "0"], shortened.Shown("best")!.Texts.Where(it => !shortened.Redacted.Contains(it)));
+        Assert.Equal(3, shortened.Shown("best")!.Answered);
+        Assert.Equal("evaluation.no_such_answer", shortened.Redact(organiser, ["b"], "Navn").Refusal?.Code);
+        Assert.Contains("0", shortened.With(shortened.Redact(organiser, hashes: null, "Navn").Events).Redacted);
+    }
+
+    [Theory]
+    [InlineData("Kari og KARI, ikke Karin.", "kari", "[…] og […], ikke Karin.")]
+    [InlineData("Åse\nØrn sa 🙂", "åse ørn|Åse", "[…] sa 🙂")]
+    [InlineData("Ring +47 912 34 567 (Per)", "+47 912 34 567|Per", "Ring […] ([…])")]
+    [InlineData("Det var ikke bra", "ikke", "Det var […] bra")]
+    [InlineData("Jeg var utrygg", "u", null)]
+    [InlineData("Kari var grei", "Kari|Per", null)]
+    [InlineData("Kari var grei", "K.*", null)]
+    [InlineData("[…] var grei", "[…]", null)]
+    [InlineData("Kari, var grei", " ", null)]
+    public void removes_only_whole_words_and_shows_each_gap(string answer, string words, string? expected) =>
+        Assert.Equal(expected, ShortenedAnswer.Of(answer, [.. words.Split('|')]));
 }

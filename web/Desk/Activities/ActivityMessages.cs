@@ -132,6 +132,16 @@ internal sealed class ActivityMessages : IDeskMessages
             "Svar på minst eitt spørsmål.",
             "Answer at least one question."),
         new(
+            "evaluation.no_such_words",
+            "Ingenting er fjernet. Skriv hele ord, slik de står i svaret.",
+            "Ingenting er fjerna. Skriv heile ord, slik dei står i svaret.",
+            "Nothing was removed. Type whole words, as the answer has them."),
+        new(
+            "evaluation.no_such_answer",
+            "Noen har endret svaret i mellomtiden. Se hva som står nå, og prøv igjen.",
+            "Nokon har endra svaret i mellomtida. Sjå kva som står no, og prøv igjen.",
+            "Somebody has changed the answer meanwhile. See what it says now, and try again."),
+        new(
             "evaluation.not_begun",
             "Du kan svare når aktiviteten har begynt.",
             "Du kan svare når aktiviteten har byrja.",

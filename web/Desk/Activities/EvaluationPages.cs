@@ -30,6 +30,8 @@ public sealed record EvaluationFormModel(ActivityView Activity, EvaluationView? 
 /// <summary>The evaluation form for participants, and the results for organisers.</summary>
 internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    public const int LongestWords = 1000;
+
     private const int MostSlips = 500;
 
     public ImmutableArray<DeskPage> Pages =>
@@ -44,7 +46,7 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
         await Find(it, it.By, cancellation) is { } activity ? await Page(it, activity, [], cancellation) : DeskResponse.To($"{it.At.Home}/aktiviteter");
 
-    /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer.</summary>
+    /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.</summary>
     private async Task<DeskResponse> Change(DeskRequest it, CancellationToken cancellation)
     {
         if (await Find(it, it.By, cancellation) is not { } activity)
@@ -53,6 +55,13 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var evaluation = grains.Evaluation(activity.Id);
+        if (it.Form.ContainsKey("ord"))
+        {
+            var words = it.Line("ord", LongestWords).Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            var shortened = await evaluation.RedactWords(it.Command(), it.Text("hva"), [.. words], it.At.Words.ErasedByCentre, cancellation);
+            return shortened.Succeeded ? DeskResponse.To(it.Path, "lagret") : await Page(it.With(shortened.Refusal), activity, [], cancellation);
+        }
+
         if (it.Button is "lukk" or "slett")
         {
             var refusal = it.Button == "lukk" ? (await evaluation.Close(it.Command(), cancellation)).Refusal

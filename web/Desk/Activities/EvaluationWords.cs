@@ -20,6 +20,14 @@ internal static class EvaluationWords
             "Skriv ut denne siden, og klipp. Kodene vises bare nå. Uten skriver kan du skrive dem av, eller lage nye senere.",
             "Skriv ut denne sida, og klipp. Kodane er berre her no. Utan skrivar kan du skrive dei av, eller lage nye seinare.",
             "Print this page and cut it up. The codes are shown only now. Without a printer, copy them by hand or make new ones later."];
+        public string RemoveWords => words["Fjern ord", "Fjern ord", "Remove words"];
+        public string WordsToRemove => words[
+            "Navn eller ord som skal bort, med komma mellom",
+            "Namn eller ord som skal bort, med komma mellom",
+            "Names or words to remove, separated by commas"];
+        public string RemovedWordsShow => words[
+            "Svaret viser […] der ordene sto.", "Svaret viser […] der orda stod.", "The answer shows […] where the words were."];
+        public string RemoveWordsNow => words["Fjern ordene for godt", "Fjern orda for godt", "Remove the words for good"];
         public string HowWasIt => words["Hvordan var det?", "Korleis var det?", "How was it?"];
         public string TooFewAnswers => words[
             "For få har svart til at svarene kan vises.",

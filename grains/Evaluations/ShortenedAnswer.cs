@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using NetworkBackend.UnsavedTexts;
+
+namespace NetworkBackend.Evaluations;
+
+/// <summary>Organisers can only remove words from an answer, and each gap shows, so they cannot speak for a participant.</summary>
+internal static class ShortenedAnswer
+{
+    private const string Letter = @"[\p{L}\p{M}\p{N}]";
+
+    /// <summary>The answer with a gap for each occurrence of these words or phrases; null if it lacks one of them.</summary>
+    public static string? Of(string answer, ImmutableArray<string> phrases)
+    {
+        var isRemoved = new bool[answer.Length];
+        foreach (var phrase in phrases)
+        {
+            var found = Occurrences(answer, phrase);
+            if (found.Length == 0)
+            {
+                return null;
+            }
+
+            Array.ForEach(found, it => Array.Fill(isRemoved, true, it.Index, it.Length));
+        }
+
+        return phrases.IsEmpty ? null : string.Concat(answer.Select((character, index) => isRemoved[index] switch
+        {
+            false => character.ToString(),
+            true when index > 0 && isRemoved[index - 1] => "",
+            true => ErasedWords.Gap,
+        }));
+    }
+
+    /// <summary>Only whole words count: without its first letter, "utrygg" would say the opposite.</summary>
+    private static Match[] Occurrences(string answer, string phrase)
+    {
+        var words = phrase.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Regex.Escape);
+        var pattern = $"(?<!{Letter}){string.Join(@"\s+", words)}(?!{Letter})";
+        return phrase.Any(char.IsLetterOrDigit)
+            ? [.. Regex.Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant).AsEnumerable()] : [];
+    }
+}
