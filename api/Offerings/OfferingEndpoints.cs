@@ -101,7 +101,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             (Command command, OfferingChange current) =>
             {
                 var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-                return Written(body, () => grains.Offering(id).Change(command, body.ToFacts(), cancellation));
+                return Written(body, () => grains.Offering(id).Correct(command, body.ToFacts(), cancellation));
             });
 
     private static async Task<ApiResult<OfferingResponse>> Redact(

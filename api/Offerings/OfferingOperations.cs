@@ -17,7 +17,7 @@ internal static class OfferingOperations
     public static Operation GetOffering { get; } = Operation.Read("getOffering", "Returns an offering.");
     public static Operation ChangeOffering { get; } = Operation.Change("changeOffering", "Replaces what is said about an offering.", Scope).For(editors);
     public static Operation PatchOffering { get; } = Operation.Change(
-        "patchOffering", "Changes single fields of an offering.", Scope).For(editors);
+        "patchOffering", "Changes single fields of an offering; only texts after it has ended.", Scope).For(editors);
     public static Operation PublishOffering { get; } = Operation.Write("publishOffering", "Publishes an offering, also after a break.", Scope).For(editors);
     public static Operation PauseOffering { get; } = Operation.Write("pauseOffering", "Lets an offering take a break.", Scope).For(editors);
     public static Operation EndOffering { get; } = Operation.Write("endOffering", "Ends an offering for good.", Scope).For(editors);

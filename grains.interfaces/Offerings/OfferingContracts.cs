@@ -200,6 +200,9 @@ public interface IOfferingGrain : IActsWhenDue
     /// <summary>Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its series. Idempotent.</summary>
     [Alias("change")] Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
 
+    /// <summary>As <see cref="Change"/>, and also after it has ended if only texts differ. It stays ended.</summary>
+    [Alias("correct")] Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
+
     /// <summary>As <see cref="Change"/>, but the stored dates that differ stay, whichever the facts have.</summary>
     [Alias("change-series")] Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
 
@@ -207,7 +210,7 @@ public interface IOfferingGrain : IActsWhenDue
     [Alias("change-and-publish")] Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases all texts of an offering that has ended, and so cannot be changed. The reason takes the place of its description.
+    /// Erases all texts of an offering that has ended. The reason takes the place of its description.
     /// Its counts stay. Idempotent.
     /// </summary>
     [Alias("redact")] Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -93,6 +94,21 @@ internal sealed record Offering
     /// <summary>The same where the series may be another, which dates with times of their own follow.</summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, OfferingFacts facts, DateTimeOffset now) =>
         Change(by, facts with { Times = facts.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now)) }, now);
+
+    /// <summary>The same, but an offering that has ended accepts other texts too, if all else stays.</summary>
+    public Decision<OfferingEvent> Correct(Caller by, OfferingFacts facts, DateTimeOffset now)
+    {
+        var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
+        if (State != OfferingState.Ended || ForEditors(by) is not null || WithoutTexts(complete) != WithoutTexts(Facts!))
+        {
+            return ChangeSeries(by, facts, now);
+        }
+
+        return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
+
+        OfferingFacts WithoutTexts(OfferingFacts all) =>
+            OfferingFactsFields.All.Map(all with { Texts = [], Times = all.Times.KeptOn(Oslo.DayOf(now)) }, _ => null);
+    }
 
     /// <summary>Moves it to another state. What has ended stays so, because its page has told everybody.</summary>
     public Decision<OfferingEvent> Move(Caller by, OfferingState to, DateTimeOffset now) =>

@@ -35,6 +35,10 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         await Current(cancellation) is not { } it ? OfferingRefusals.NotFound
             : await Write(command, it.State.Owner, facts, (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()), cancellation);
 
+    public async Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation) =>
+        await Current(cancellation) is not { } stored ? OfferingRefusals.NotFound
+            : await Write(command, stored.State.Owner, facts, (it, hashed) => it.Correct(command.By, hashed, Clock.GetUtcNow()), cancellation);
+
     public async Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation) =>
         await Seen(command.By, cancellation) is not { } stored ? OfferingRefusals.NotFound
             : await Change(command, facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } }, cancellation);
@@ -62,7 +66,7 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
     {
         if (await Seen(command.By, cancellation) is { } left)
         {
-            var facts = left.Texts.IsEmpty ? left with { Texts = [new("nb", ErasedTexts.Untitled, "")] } : left;
+            var facts = OfferingTexts.AfterRestore(Journal.Durable.State.Facts!, left);
             await Store(command, facts, (it, hashed) => it.Erase(hashed, Clock.GetUtcNow()), cancellation);
         }
     }
@@ -130,7 +134,8 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
             return wrong;
         }
 
-        if (facts.MembersOf is { } networks
+        // No network sees what has ended, and its texts can be corrected after the centre has left.
+        if (facts.MembersOf is { } networks && Journal.Durable.State.State != OfferingState.Ended
             && (await GrainFactory.NetworkQueries.Standings(networks, owner, cancellation)).Any(it => !it.IsMember || it.IsClosed))
         {
             return OfferingRefusals.NotAMember;

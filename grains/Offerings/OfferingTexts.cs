@@ -11,6 +11,9 @@ namespace NetworkBackend.Offerings;
 /// </summary>
 internal static class OfferingTexts
 {
+    /// <summary>Without a price, pages would say that it is free.</summary>
+    private const string UnknownPrice = "Spør oss om prisen";
+
     /// <summary>All erasable texts but titles and descriptions, which are stored in pairs.</summary>
     private static readonly ImmutableArray<TextField<OfferingFacts>> lines =
         OfferingFactsFields.All.Erasable().RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody]);
@@ -46,4 +49,21 @@ internal static class OfferingTexts
             ],
         },
         it => text(it)?.Body);
+
+    /// <summary>
+    /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site asks people
+    /// to ring first, and the centre gets a task. Reasons of dates do not count, because they are also deleted when they are old.
+    /// </summary>
+    /// <param name="hashed">The facts in the backup.</param>
+    /// <param name="left">The same with the texts that are left.</param>
+    public static OfferingFacts AfterRestore(OfferingFacts hashed, OfferingFacts left)
+    {
+        var hasLostText = In(hashed with { Times = WeeklyTimes.None }).Except(In(Hashed(left))).Any();
+        return !hasLostText ? left : left with
+        {
+            Texts = left.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, "")] : left.Texts,
+            Price = hashed.Price is null ? null : left.Price ?? UnknownPrice,
+            Checked = null,
+        };
+    }
 }

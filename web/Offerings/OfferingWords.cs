@@ -75,6 +75,8 @@ internal static class OfferingWords
             "Ring og spør når det begynner igjen.",
             "Ring og spør når det byrjar igjen.",
             "Ring and ask when it starts again."];
+        public string MayBeOutdated => words[
+            "Noe av det som står her, kan være endret.", "Noko av det som står her, kan vere endra.", "Some of this may have changed."];
         public string DoubtMeans => words[
             "Det er lenge siden noen sjekket om dette fortsatt stemmer.",
             "Det er lenge sidan nokon sjekka om dette framleis stemmer.",

@@ -50,6 +50,37 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
+    public void corrects_only_the_texts_of_what_has_ended()
+    {
+        var ended = After(published, published.Move(editor, OfferingState.Ended, now));
+        var right = group with { Price = "1", Texts = [new("nn", "Gruppa", "")] };
+        var corrected = After(ended, ended.Correct(editor, right, now));
+
+        Assert.Equal((OfferingState.Ended, "1"), (corrected.State, corrected.Facts!.Price));
+        Assert.Empty(corrected.Correct(editor, right, now).Events);
+        Assert.Equal(OfferingRefusals.Ended, ended.Correct(editor, right with { Times = WeeklyTimes.None }, now).Refusal);
+        Assert.Equal(OfferingRefusals.NotAnEditor, ended.Correct(editor with { Role = Role.Reader }, right, now).Refusal);
+        Assert.Equal(OfferingRefusals.NotFound, ended.Correct(stranger, right, now).Refusal);
+    }
+
+    [Theory]
+    [InlineData("50 kroner", "Spør oss om prisen", false), InlineData("Storgata 1", "50 kroner", false), InlineData("Sykdom", "50 kroner", true)]
+    public void is_unchecked_and_not_free_after_a_restore_has_deleted_a_text(string lost, string price, bool isChecked)
+    {
+        var facts = published.Facts! with
+        {
+            Price = "50 kroner", Place = group.Place with { Address = "Storgata 1" },
+            Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "Sykdom")),
+        };
+        var (hashed, left) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash));
+
+        var restored = OfferingTexts.AfterRestore(hashed, OfferingTexts.Whole(hashed, left.GetValueOrDefault));
+
+        Assert.Equal((price, isChecked), (restored.Price, restored.Checked is not null));
+        Assert.True(restored.Times.Exceptions.Single().IsClosing);
+    }
+
+    [Fact]
     public void is_for_the_editors_of_its_centre()
     {
         Assert.Equal(OfferingRefusals.NotAnEditor, published.Change(stranger, group with { Price = "1" }, now).Refusal);

@@ -51,6 +51,14 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<Outcome<DeskResponse>> Write(Edit edit, OfferingForm stored, CancellationToken cancellation)
     {
         var (request, wasDraft) = (edit.Request, stored.Saved is null or { State: OfferingState.Draft });
+
+        // A form with times was opened before the offering ended. It goes the usual way, and is refused.
+        if (stored.Saved is { State: OfferingState.Ended } ended && !request.Form.ContainsKey("kl-fra-0"))
+        {
+            var corrected = await grains.Offering(ended.Id).Correct(edit.Command, EndedOfferingForm.Read(stored, request), cancellation);
+            return corrected.Select(_ => ToPage(request, "lagret"));
+        }
+
         var publishes = wasDraft && request.Button == "publiser";
         var (facts, error) = stored.Read(request, isDraft: wasDraft && !publishes, request.At.Site.Today);
         if (facts is null)

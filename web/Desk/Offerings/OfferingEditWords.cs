@@ -112,6 +112,14 @@ internal static class OfferingEditWords
             "Tilbudet forsvinner fra nettsiden, og kan ikke startes igjen. Er det bare borte en stund, kan det heller ta en pause.",
             "Tilbodet forsvinn frå nettsida, og kan ikkje startast igjen. Er det berre borte ei stund, kan det heller ta ein pause.",
             "The offering disappears from the site, and cannot be restarted. If it is only away for a while, it can take a break instead."];
+        public string EndedButCorrectable => words[
+            "Du kan rette tekstene. Det som sto før, blir slettet, og tilbudet er fortsatt avsluttet.",
+            "Du kan rette tekstane. Det som stod før, blir sletta, og tilbodet er framleis avslutta.",
+            "You can correct the texts. What they said before is erased, and the offering stays ended."];
+        public string TextsLostInRestore => words[
+            "Tilbudet er hentet fra en sikkerhetskopi, og noe tekst mangler. Se over alt og lagre, så vises det i listene igjen.",
+            "Tilbodet er henta frå ein tryggleikskopi, og noko tekst manglar. Sjå over alt og lagre, så blir det vist i listene igjen.",
+            "The offering comes from a backup, and some text is missing. Check everything and save, and it is listed again."];
         public string StillRightOffering => words[
             "Ingen har sjekket dette på 90 dager. Etter 180 dager vises det ikke i listene på nettsiden.",
             "Ingen har sjekka dette på 90 dagar. Etter 180 dagar blir det ikkje vist i listene på nettsida.",

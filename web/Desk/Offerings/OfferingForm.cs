@@ -124,7 +124,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             form.Add(Title(language, suffix) with { IsRequired = false }).Add(Body(language, suffix));
         }
 
-        return this with { Form = form };
+        return this with { Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form };
 
         Field Title(string language, string suffix) =>
             Field.For(UpdateTextFields.Title, words.WhatIsItCalled + suffix, $"tittel-{language}", TextIn(language)?.Title) with { Language = language };
@@ -225,7 +225,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         return index < shown ? group : group with { Fold = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
     }
 
-    private ImmutableArray<UpdateText> TextsIn(DeskRequest it)
+    internal ImmutableArray<UpdateText> TextsIn(DeskRequest it)
     {
         var typed = Languages.Select(language => new UpdateText(language, it.Line($"tittel-{language}"), it.Text($"om-{language}").Trim())).ToArray();
         var written = typed.Where(text => text.Title.Length + text.Body.Length > 0);

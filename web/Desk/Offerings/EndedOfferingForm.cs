@@ -1,0 +1,37 @@
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Web.Desk.Offerings;
+
+/// <summary>The form of an offering that has ended: the texts of the usual form, and the reasons of its dates.</summary>
+internal static class EndedOfferingForm
+{
+    public static Form<OfferingFacts> Reduce(Form<OfferingFacts> form, OfferingFacts stored, DeskContext at)
+    {
+        string?[] folds = [at.Words.Tags, at.Words.InAnotherLanguage];
+        var texts = form.Fields.FindAll(it => it.MaxLength is not null || folds.Contains(it.Fold));
+        var reasons =
+            from exception in stored.Times.Exceptions.Index()
+            where exception.Item.Reason is not null
+            let day = NorwegianDates.Heading(exception.Item.Date.ToDateTime(default), at.Site.Words, at.Site.Now)
+            select Field.For(WeeklyExceptionFields.Reason, day, NameOf(exception.Item, exception.Index), exception.Item.Reason);
+        form.Fields.Clear();
+        return form.Folded(null).AddEach(texts.Select(it => folds.Contains(it.Fold) ? it : it with { Fold = null })).AddEach(reasons);
+    }
+
+    /// <summary>The stored facts with the texts of a merged form.</summary>
+    public static OfferingFacts Read(OfferingForm stored, DeskRequest request)
+    {
+        var (typed, times) = (stored.Form.Bind(request), stored.Facts.Times);
+        var exceptions = times.Exceptions.Select((it, index) => it with { Reason = request.LineOrNull(NameOf(it, index)) });
+        return stored.Form.Restore(typed) with
+        {
+            Texts = stored.TextsIn(request), Tags = typed.Tags, Times = times with { Exceptions = [.. exceptions] },
+        };
+    }
+
+    private static string NameOf(WeeklyException exception, int index) => $"grunn-{OfferingForm.Machine(exception.Date)}-{index}";
+}
