@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 
@@ -10,7 +12,15 @@ namespace NetworkBackend.UnsavedTexts;
 /// <param name="Before">A digest of what the field had when the page was opened. Without it, nobody knows whose change a difference is.</param>
 /// <param name="IsChoice">True if its values are fixed options. Nobody wrote them, so erasure leaves them.</param>
 [GenerateSerializer, Immutable, Alias("typed-field")]
-public sealed partial record TypedField(string Name, ImmutableArray<string> Values, string? Before, bool IsChoice = false);
+public sealed partial record TypedField(string Name, ImmutableArray<string> Values, string? Before, bool IsChoice = false)
+{
+    /// <summary>The digest of an input's values, as in <see cref="Before"/>.</summary>
+    public static string DigestOf(IEnumerable<string?> values)
+    {
+        var text = string.Join('\u001f', values.Select(it => (it ?? "").ReplaceLineEndings("\n").Trim()));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..8];
+    }
+}
 
 /// <summary>What identifies the text of one opened page.</summary>
 /// <param name="Form">The form: its action, and a name if there are several with that action.</param>
@@ -29,10 +39,11 @@ public sealed partial record TypedForm(string Form, string Number);
 /// itself.</param>
 /// <param name="Organisation">The organisation that the page belongs to; null for the installation.</param>
 /// <param name="IsInBin">True if the person threw it away, and can still bring it back.</param>
+/// <param name="Bases">The digests of all texts that the page was opened with, which show whether one was erased since. Not stored.</param>
 [GenerateSerializer, Immutable, Alias("unsaved-text")]
 public sealed partial record UnsavedText(
     TypedForm Of, string Page, string Title, long Version, DateTimeOffset At, ImmutableArray<TypedField> Fields, bool IsOlderThanFinished = false,
-    OrganisationId? Organisation = null, bool IsInBin = false);
+    OrganisationId? Organisation = null, bool IsInBin = false, ImmutableArray<string>? Bases = null);
 
 /// <summary>
 /// Keeps the text of unfinished forms for the person who typed it, outside the event log and for at most 30 days. Callers without a person are known by their

@@ -15,31 +15,30 @@ internal sealed partial class ErasedWords
     private const int ShortestNumber = 5;
 
     private readonly HashSet<string> _remaining;
-    private readonly HashSet<string> _distinctive = [];
-
-    /// <summary>Capitalised words that may only have begun a sentence. They count where the copy capitalises them, too.</summary>
-    private readonly HashSet<string> _openers = [];
-    private readonly HashSet<(string First, string Second)> _pairs = [];
+    private readonly Func<string, bool> _hasMark;
 
     public ErasedWords(IEnumerable<string> erased, IEnumerable<string> remaining)
     {
-        _remaining = [.. remaining.SelectMany(WordsOf).Select(KeyOf)];
-        foreach (var text in erased)
-        {
-            var keys = WordsOf(text).Select(KeyOf).ToArray();
-            _pairs.UnionWith(keys.Zip(keys.Skip(1)).Where(it => !WordForms.IsStopWord(it.First) || !WordForms.IsStopWord(it.Second)));
-            _distinctive.UnionWith(keys.Length == 1 ? keys : keys.Where(IsAddressOrNumber));
-            foreach (var words in SentenceEnd().Split(text).Select(WordsOf))
-            {
-                var openers = words is [_, var second, ..] && IsCapitalised(second) ? 0 : 1;
-                _openers.UnionWith(words.Take(openers).Where(IsCapitalised).Select(KeyOf));
-                _distinctive.UnionWith(words.Skip(openers).Where(IsCapitalised).Select(KeyOf));
-            }
-        }
+        _remaining = KeysOf(remaining);
+        Marks = erased.SelectMany(MarksOf).ToHashSet();
+        _hasMark = Marks.Contains;
     }
+
+    /// <summary>For an earlier erasure, whose <see cref="Marks"/> can only be recognised.</summary>
+    public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining) => (_remaining, _hasMark) = (KeysOf(remaining), hasMark);
+
+    /// <summary>The names and pairs of words by which a copy is known.</summary>
+    public IReadOnlySet<string> Marks { get; } = new HashSet<string>();
 
     public TypedField RemoveFromField(TypedField field) =>
         field.IsChoice ? field : field with { Values = [.. field.Values.Select(RemoveFrom)] };
+
+    /// <summary>A title that was shortened can end in half a name.</summary>
+    public string RemoveFromTitle(string title)
+    {
+        var left = RemoveFrom(title);
+        return title.EndsWith('…') ? $"{left[..(left.LastIndexOf(' ') + 1)]}…" : left;
+    }
 
     public string RemoveFrom(string text)
     {
@@ -48,16 +47,44 @@ internal sealed partial class ErasedWords
         return Word().Replace(text, word =>
         {
             var key = keys[++index];
-            var isCopied = NamesIn(word.Value).Any(IsErasedName) || _pairs.Contains((keys[index - 1], key)) || _pairs.Contains((key, keys[index + 1]));
-            return isCopied && !_remaining.Contains(key) ? Gap : word.Value;
+            var isCopied = !_remaining.Contains(key)
+                && (NamesIn(word.Value).Any(IsErasedName) || _hasMark(Pair(keys[index - 1], key)) || _hasMark(Pair(key, keys[index + 1])));
+            return isCopied ? Gap : word.Value;
         });
     }
+
+    private IEnumerable<string> MarksOf(string text)
+    {
+        var keys = WordsOf(text).Select(KeyOf).ToArray();
+        List<string> names = [.. keys.Length == 1 ? keys : keys.Where(IsAddressOrNumber)], openers = [];
+        foreach (var words in SentenceEnd().Split(text).Select(WordsOf))
+        {
+            var opening = words is [_, var second, ..] && IsCapitalised(second) ? 0 : 1;
+            openers.AddRange(words.Take(opening).Where(IsCapitalised).Select(KeyOf));
+            names.AddRange(words.Skip(opening).Where(IsCapitalised).Select(KeyOf));
+        }
+
+        var pairs =
+            from pair in keys.Zip(keys.Skip(1))
+            where (IsGone(pair.First) || IsGone(pair.Second)) && !(WordForms.IsStopWord(pair.First) && WordForms.IsStopWord(pair.Second))
+            select Pair(pair.First, pair.Second);
+        return [.. names.Where(IsGone), .. openers.Where(IsGone).Select(Opener), .. pairs];
+    }
+
+    private bool IsGone(string key) => !_remaining.Contains(key);
 
     private bool IsErasedName(string word)
     {
         var key = KeyOf(word);
-        return !_remaining.Contains(key) && !WordForms.IsStopWord(key) && (_distinctive.Contains(key) || (IsCapitalised(word) && _openers.Contains(key)));
+        return IsGone(key) && !WordForms.IsStopWord(key) && (_hasMark(key) || (IsCapitalised(word) && _hasMark(Opener(key))));
     }
+
+    private static string Pair(string first, string second) => $"{first} {second}";
+
+    /// <summary>A capitalised word that may only have begun a sentence. It counts where the copy capitalises it, too.</summary>
+    private static string Opener(string key) => $"^{key}";
+
+    private static HashSet<string> KeysOf(IEnumerable<string> texts) => [.. texts.SelectMany(WordsOf).Select(KeyOf)];
 
     /// <summary>"Kari" is also in "Karis" and "Kari-gruppa".</summary>
     private static IEnumerable<string> NamesIn(string word) =>

@@ -9,7 +9,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.UnsavedTexts;
 
 [GrainType("unsaved-texts"), StatelessWorker, Reentrant]
-internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, TimeProvider clock) : Grain, IUnsavedTexts
+internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, RecentErasures recent, TimeProvider clock)
+    : Grain, IUnsavedTexts
 {
     public async Task<ImmutableArray<UnsavedText>> List(Caller by, OrganisationId? organisation, CancellationToken cancellation)
     {
@@ -46,26 +47,30 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
 
         var (form, number) = text.Of;
         var before = await readModel.Query(
-            $"SELECT version, ended FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {number}",
-            row => (Version: row.Long("version"), IsEnded: row.Bool("ended")), cancellation);
-        if (before is [var known] && (known.IsEnded || known.Version >= text.Version))
+            $"SELECT number, version, ended, erasures FROM unsaved_text WHERE owner = {owner} AND form = {form}",
+            row => (Number: row.Text("number"), Version: row.Long("version"), IsEnded: row.Bool("ended"), Erasures: row.Text("erasures")),
+            cancellation);
+        if (before.RemoveAll(it => it.Number != number) is [var known] && (known.IsEnded || known.Version >= text.Version))
         {
             return !known.IsEnded && known.Version == text.Version;
         }
 
+        var missed = before.Where(it => !it.IsEnded).SelectMany(it => it.Erasures.Split(' ')).ToHashSet();
+        (text, var erasures) = await recent.RemoveFrom(text, missed, cancellation);
         var fields = JsonSerializer.Serialize(text.Fields);
         var now = clock.GetUtcNow();
 
         // The role can have ended since the request began, or the person was erased. Their texts are gone then, and this one must not stay.
         var keep = Statement.Of($"""
-            INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
+            INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished, erasures)
             SELECT {owner}, {form}, {number}, {by.Person?.Value}, {organisation?.Value}, {text.Page}, {text.Title}, {fields}, {text.Version}, {now},
-              FALSE, FALSE
+              FALSE, FALSE, {string.Join(' ', erasures)}
             WHERE NOT EXISTS (
               SELECT 1 FROM person p WHERE p.id = {by.Person?.Value ?? ""} AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
                 SELECT 1 FROM authority_row a WHERE a.person = p.id AND a.organisation = {organisation?.Value ?? ""}))))
             ON CONFLICT (owner, form, number) DO UPDATE
-            SET page = excluded.page, title = excluded.title, fields = excluded.fields, version = excluded.version, at = excluded.at
+            SET page = excluded.page, title = excluded.title, fields = excluded.fields, version = excluded.version, at = excluded.at,
+              erasures = excluded.erasures
             WHERE NOT unsaved_text.ended AND unsaved_text.version < excluded.version
             """);
         await store.Write([keep, .. Without(owner, form, continued)], now, cancellation);

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Silo.Hosting;
 
@@ -29,6 +30,7 @@ internal sealed partial class ForgottenTexts(
         await store.Write(
             [
                 Statement.Of($"DELETE FROM unsaved_text WHERE at < {now - kept}"),
+                RecentErasures.ForgetOld(now),
                 Statement.Of($"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)")
                     with { Erases = true },
                 Statement.Of($"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"),

@@ -55,7 +55,7 @@ internal sealed partial class MarkedStory
         await Done(Grains.Update(corrected).Revise(By(), Saying(clean) with { Then = Publication.Now }, default));
         await Done(Grains.Update(withdrawn).Draft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default));
         await Done(Grains.Update(withdrawn).Withdraw(By(), markers.For(CommandTextFields.WithdrawalReason), default));
-        await Type($"/desk/sagatun/saker/{withdrawn}", markers.For("addition to an erased update"));
+        await Type($"/desk/sagatun/saker/{withdrawn}", markers.For("addition to an erased update"), staysOpen: false);
         ImportedNews news = new(Sagatun, new("src-mmmmmmmmmmmm"), Text(), $"https://example.org/{markers.For("link of imported news")}", null, IsHeld: false);
         await Done(Grains.Update(imported).Import(By(Caller.System), news, default));
         return async () =>

@@ -11,6 +11,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Persons;
 using NetworkBackend.Tests.Silo;
+using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
@@ -29,7 +30,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     private static readonly UpdateText clean = new("nb", "Rettet", "Uten navn.");
     private static readonly Caller leader = new(typist, Sagatun, Role.Leader, [], null);
 
-    private readonly List<Func<Task>> _erasures = [];
+    private readonly List<Func<Task>> _erasures = [], _openPages = [];
     private SiloHost _silo = null!;
 
     private IGrainFactory Grains => _silo.Grains;
@@ -54,6 +55,11 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await erase();
         }
 
+        foreach (var typeAgain in _openPages)
+        {
+            await typeAgain();
+        }
+
         var unsaved = await Grains.UnsavedTexts.Read(leader, Sagatun, new($"/desk/sagatun/tilbud/{group}", "1"), default);
         Assert.Equal("[…] og mitt eget tillegg", unsaved!.Fields[0].Values[0]);
     }
@@ -63,6 +69,8 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     {
         Assert.Equal("Uten tittel", (await Done(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title);
         Assert.Equal("Uten tittel", (await Done(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
+        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it => it.Offering == group);
+        Assert.Contains(await silo.Grains.HelpWordQueries.Find("krise", "nb", default), it => it.Target == "116 123");
         Assert.NotEmpty(await silo.Grains.HelpWordQueries.Find("rus", "nb", default));
     }
 
@@ -90,7 +98,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
 
     private async Task<Func<Task>> Offerings()
     {
-        OfferingId ended = new("off-eeeeeeeeeeee");
+        OfferingId ended = new("off-eeeeeeeeeeee"), corrected = new("off-cccccccccccc");
         OfferingFacts Marked() => markers.Fill(OfferingFactsFields.All, new OfferingFacts(
             OfferingKind.DropIn, [Text()], [], [], [], Price: null, Week(), OfferingAccess.WalkIn,
             markers.Fill(OfferingPlaceFields.All, new OfferingPlace("Hamar", null, null, [])), FirstTime: null));
@@ -98,10 +106,13 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         await Done(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));
         await Done(Grains.Offering(ended).Create(By(), Sagatun, Marked(), publish: true, default));
         await Done(Grains.Offering(ended).Move(By(), OfferingState.Ended, default));
+        await Done(Grains.Offering(corrected).Create(By(), Sagatun, Marked(), publish: true, default));
+        await Done(Grains.Offering(corrected).Move(By(), OfferingState.Ended, default));
         await Type($"/desk/sagatun/tilbud/{group}", facts.FirstTime);
         return async () =>
         {
             await Done(Grains.Offering(group).Change(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default));
+            await Done(Grains.Offering(corrected).Correct(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default));
             await Done(Grains.Offering(ended).Redact(By(), Why, default));
         };
     }
@@ -134,9 +145,18 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         return () => Done(Grains.Person(colleague).Erase(By(Caller.System), default));
     }
 
-    /// <summary>Somebody leaves a form with a copy of a text, and words of their own.</summary>
-    private async Task Type(string form, string? copied, Caller? by = null) => Assert.True(await Grains.UnsavedTexts.Keep(
-        by ?? leader, Sagatun, new(new(form, "1"), form, copied!, 1, default, [new("tekst", [$"{copied} og mitt eget tillegg"], null)]), null, default));
+    /// <summary>Somebody has a form with a copy of a text, and words of their own. If it stays open, they type on after the erasure.</summary>
+    private async Task Type(string form, string? copied, Caller? by = null, bool staysOpen = true)
+    {
+        UnsavedText text = new(new(form, "1"), form, copied!, 1, default, [new("tekst", [$"{copied} og mitt eget tillegg"], null)])
+        {
+            Bases = [TypedField.DigestOf([copied])],
+        };
+        await Keep(text);
+        _openPages.AddRange(staysOpen ? [() => Keep(text with { Version = 2 })] : []);
+
+        async Task Keep(UnsavedText typed) => Assert.True(await Grains.UnsavedTexts.Keep(by ?? leader, Sagatun, typed, null, default));
+    }
 
     private UpdateText Text() => markers.Fill(UpdateTextFields.All, clean);
 

@@ -19,6 +19,15 @@ public class ForgettingUnsavedTexts
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         Assert.True(await Keep(silo, "1", 1, "Fjellvettreglene"));
+        var words = (await silo.Grains.HelpWords.Get(default)).Value!.Entries;
+        await silo.Grains.HelpWords.Write(new(Caller.System, "all", ""), words, default);
+        await silo.Grains.HelpWords.Write(new(Caller.System, "fewer", ""), words.RemoveAt(words.Length - 1), default);
+        await silo.Get<ForgottenTexts>().Delete(default);
+        Assert.Contains("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
+        clock.Now = Noon.AddDays(8);
+        await silo.Get<ForgottenTexts>().Delete(default);
+        Assert.DoesNotContain("recent_erasure", await EveryTable.With(silo.Get<IDatabase>(), "hjelpeord"));
+
         clock.Now = Noon.AddDays(28);
         Assert.True(await Keep(silo, "2", 1, "Sjøvettreglene"));
 

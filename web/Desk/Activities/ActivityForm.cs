@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Consultations;
@@ -6,6 +7,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.SignUps;
+using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Words;
@@ -51,6 +53,7 @@ internal static class ActivityForm
             .Add(activity?.Format == ActivityFormat.Hybrid && seats is not null ? Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity) : null)
             .Add(Field.Hidden("tilbud", profile.Offering?.Value),
                 (it, typed) => it with { Offering = OfferingId.TryFrom(typed.Text("tilbud"), out var offering) ? offering : null })
+            .Add(SourceTexts.FieldOf(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
             .Folded(words.TextAndPicture)
             .Text(ActivityProfileFields.Summary, site.WhatHappens, "om")
             .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Web.Desk.Forms;
 
@@ -9,6 +10,5 @@ internal static class Digests
     public static string Of(string text, int length) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..length];
 
     /// <summary>The digest of one input. For a text, it is the beginning of <see cref="Field.Digest"/>.</summary>
-    public static string OfInput(IEnumerable<string?> values) =>
-        Of(string.Join('\u001f', values.Select(it => (it ?? "").ReplaceLineEndings("\n").Trim())), length: 8);
+    public static string OfInput(IEnumerable<string?> values) => TypedField.DigestOf(values);
 }

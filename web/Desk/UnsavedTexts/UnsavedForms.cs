@@ -194,7 +194,10 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             return false;
         }
 
-        UnsavedText text = new(new(origin.Form, number), origin.Page, isChanged ? origin.TitleOf(typed) : "", version, default, []);
+        UnsavedText text = new(new(origin.Form, number), origin.Page, isChanged ? origin.TitleOf(typed) : "", version, default, [])
+        {
+            Bases = SourceTexts.DigestsIn(it, origin),
+        };
         text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsKept)] } : text;
         return await grains.UnsavedTexts.Keep(it.By, it.At.Organisation, text, origin.Continued, cancellation) && isChanged;
     }

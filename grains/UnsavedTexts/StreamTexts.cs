@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.UnsavedTexts;
+
+/// <summary>The texts of a stream as the inputs of forms have them, and the forms that edit them.</summary>
+internal static class StreamTexts
+{
+    /// <summary>
+    /// The segment of a path that names the stream, and patterns for <c>LIKE</c>. A form is known by the address that it is sent to,
+    /// perhaps with <c>#</c> and a name.
+    /// </summary>
+    public static (string Item, string[] Patterns) FormsOf(string stream)
+    {
+        var id = GrainAccess.IdOfStream(stream);
+        return stream.Split('/')[0] switch
+        {
+            "centre" or "hours" => (id, [$"/desk/{id}/senteret%", $"/desk/{id}/apningstider%"]),
+            "page" => (id, [$"%/sider/{id}", $"%/sider/{id}#%", $"%/sider/{id}?%"]),
+            "help-words" => ("hjelpeord", ["%/hjelpeord%"]),
+            _ => (id, [$"%/{id}%"]),
+        };
+    }
+
+    public static Task<ImmutableArray<StoredText>> Read(IReadModel readModel, string stream, CancellationToken cancellation) => readModel.Query(
+        $"SELECT hash, title, body FROM content WHERE stream = {stream} AND NOT redacted",
+        row => new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body")), cancellation);
+
+    public static IEnumerable<string> In(StoredText text) => [text.Title, .. In(text.Body)];
+
+    /// <summary>The texts of events, and some lists, are stored as JSON.</summary>
+    public static IEnumerable<string> In(string body)
+    {
+        try
+        {
+            return body is ['{' or '[', ..] ? [.. In(JsonElement.Parse(body))] : [body];
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return [body]; // Markdown that begins with a link
+        }
+    }
+
+    private static IEnumerable<string> In(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.Object => json.EnumerateObject().SelectMany(it => In(it.Value)),
+
+        // Forms show a list of texts in one input.
+        JsonValueKind.Array when json.EnumerateArray().All(it => it.ValueKind == JsonValueKind.String) =>
+            [.. json.EnumerateArray().SelectMany(In), string.Join('\n', json.EnumerateArray()), string.Join(", ", json.EnumerateArray())],
+        JsonValueKind.Array => json.EnumerateArray().SelectMany(In),
+        JsonValueKind.String => [json.GetString()!],
+        _ => [],
+    };
+}
