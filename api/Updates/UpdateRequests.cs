@@ -62,7 +62,7 @@ internal sealed record UpdateRequest
     /// <summary>The centre that owns the update.</summary>
     public required OrganisationId Owner { get; init; }
 
-    /// <summary>The texts, one for each language. Omit it only to copy the text of the source.</summary>
+    /// <summary>The texts, one for each language. Omit it only to copy the text of the source, or of another update.</summary>
     [MinLength(1), MaxLength(5)]
     public ImmutableArray<TextRecord>? Texts { get; init; }
 
@@ -107,12 +107,24 @@ internal sealed record UpdateRequest
     [TimeInNorway]
     public string? PublishAt { get; init; }
 
+    /// <summary>True to refuse the request if the update would have no body in any language.</summary>
+    public bool RequireBody { get; init; }
+
+    /// <summary>
+    /// Another update of the owner, also a withdrawn one. Its content fills what you leave out or empty, and the copy of an
+    /// update for members is for members too. Invitations and consents are not copied.
+    /// </summary>
+    public UpdateId? CopyOf { get; init; }
+
     public UpdateDraft ToDraft() =>
         new(Owner, new([.. (Texts ?? []).Select(text => text.ToText())], Topics, Tags, Networks, Audience, Picture)
             {
                 Media = [.. Media.Select(it => it.ToLink())], Material = Material?.ToMaterial(),
             }, InviteCentres,
-        PublishAt: PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt), Source: Source?.ToSource()) { Publish = Publish, Files = Files };
+        PublishAt: PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt), Source: Source?.ToSource())
+        {
+            Publish = Publish, Files = Files, RequiresBody = RequireBody, CopyOf = CopyOf,
+        };
 }
 
 /// <summary>
@@ -176,6 +188,12 @@ internal sealed record UpdatePatch : IMergePatch
     /// </summary>
     public bool? NewContent { get; init; }
 
+    /// <summary>True to refuse the request if the update would have no body in any language.</summary>
+    public bool? RequireBody { get; init; }
+
+    /// <summary>True to refuse a change of what other centres have accepted, unless <c>newContent</c> is sent.</summary>
+    public bool? RequireChangeKind { get; init; }
+
     public UpdateChange ToChange() => new(
         Texts is { } texts ? [.. texts.Select(text => text.ToText())] : null, Topics, Tags, Networks, InviteCentres,
         Audience is { } audience ? Enum.Parse<Audience>(audience, ignoreCase: true) : null,
@@ -189,6 +207,8 @@ internal sealed record UpdatePatch : IMergePatch
         KeepsForWhom = Material is { ForWhom: null },
         ErasesOldFiles = EraseOldFiles is true,
         ErasesEarlier = EraseEarlier is true,
+        RequiresBody = RequireBody is true,
+        IsKindUndecided = RequireChangeKind is true && NewContent is null,
     };
 
     public static UpdateChangeKind KindOf(bool isNew) => isNew ? UpdateChangeKind.NewContent : UpdateChangeKind.Correction;

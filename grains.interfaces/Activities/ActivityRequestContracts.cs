@@ -56,6 +56,10 @@ public sealed partial record NewActivity(
     /// <summary>The step that follows. If it is refused, nothing is saved.</summary>
     [Id(3)]
     public ActivityStep Then { get; init; }
+
+    /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
+    [Id(4)]
+    public string? PictureAlt { get; init; }
 }
 
 /// <summary>When and where an activity takes place again.</summary>
@@ -119,6 +123,10 @@ public sealed partial record ActivityChange(
     /// </summary>
     [Id(7)]
     public bool ErasesEarlier { get; init; }
+
+    /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
+    [Id(8)]
+    public string? PictureAlt { get; init; }
 
     /// <summary>No change.</summary>
     public static ActivityChange None { get; } = new(Profile: null, Time: null, Programme: null, Organisers: null, Pools: null, Rules: null);

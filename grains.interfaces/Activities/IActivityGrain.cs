@@ -43,8 +43,15 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Declines the invitation for a centre, or withdraws the centre as organiser.</summary>
     [Alias("leave")] Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Proposes up to 20 dates, which replace the earlier ones. For organisers, until the activity is confirmed.</summary>
-    [Alias("offer-dates")] Task<Outcome<ActivityView>> OfferDates(Command command, ImmutableArray<ActivityTime> dates, CancellationToken cancellation);
+    /// <summary>Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.</summary>
+    [Alias("acknowledge")] Task<Outcome<ActivityView>> Acknowledge(
+        Command command, OrganisationId centre, long revision, CancellationToken cancellation);
+
+    /// <summary>Proposes one more date, up to 20. For organisers, until the activity is confirmed. Idempotent.</summary>
+    [Alias("add-date")] Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation);
+
+    /// <summary>Moves the activity and its programme to the proposed date with this start. For organisers. Idempotent.</summary>
+    [Alias("choose-date")] Task<Outcome<ActivityView>> ChooseDate(Command command, DateTimeOffset starts, CancellationToken cancellation);
 
     /// <summary>Records which of the proposed dates suit a centre, by their start times. For organisers and invited centres.</summary>
     [Alias("answer-dates")] Task<Outcome<ActivityView>> AnswerDates(

@@ -121,8 +121,10 @@ public interface ICentreGrain : ITells
     /// Replaces the profile with one that began with the telephone number and address that the site shows. These can come
     /// from the opening hours: left as they are, the profile keeps its own; changed, they replace both. With
     /// <paramref name="erasesEarlier"/>, the texts of all earlier profiles are erased in the same transaction.
+    /// <paramref name="pictureAlt"/> is saved in it too, as the alternative text of the picture; null keeps that.
     /// </summary>
-    [Alias("edit")] Task<Outcome<CentreView>> Edit(Command command, CentreProfile profile, bool erasesEarlier, CancellationToken cancellation);
+    [Alias("edit")] Task<Outcome<CentreView>> Edit(
+        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation);
 
     /// <summary>
     /// Changes the telephone number or the address alone. For the centre's editors. Idempotent. It interleaves, because the centre's opening hours call it

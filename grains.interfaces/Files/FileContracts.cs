@@ -165,6 +165,12 @@ public interface IFileQueries : IGrainWithStringKey
     /// <summary>Returns a part of an upload that is not stored as a file yet.</summary>
     [Alias("written")] Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation);
 
+    /// <summary>
+    /// Stores a complete upload as a file, which only its owner sees until something shows it. The same file sent twice is
+    /// stored once, unless it was erased in between or more of it could be read. Parts that no file has are deleted.
+    /// </summary>
+    [Alias("store-once")] Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation);
+
     /// <summary>Deletes the parts of an upload that failed. Idempotent.</summary>
     [Alias("discard")] Task Discard(FileParts parts, CancellationToken cancellation);
 }

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
+using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 
@@ -70,7 +71,7 @@ public sealed partial record PictureView(OrganisationId Owner, long Version, Sho
 
 /// <summary>A picture. Keyed by <see cref="PictureId"/>.</summary>
 [Alias("picture"), GrainKey<PictureId>('b')]
-public interface IPictureGrain : IGrainWithStringKey
+public interface IPictureGrain : ITells
 {
     /// <summary>Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.</summary>
     [Alias("store")] Task<Outcome<PictureView>> Store(
@@ -78,6 +79,12 @@ public interface IPictureGrain : IGrainWithStringKey
 
     /// <summary>Changes the alternative text and focal point. Idempotent.</summary>
     [Alias("describe")] Task<Outcome<PictureView>> Describe(Command command, PictureCaption caption, CancellationToken cancellation);
+
+    /// <summary>
+    /// Records the caption that another grain has saved with its own command, so that feeds and caches follow. Returns
+    /// false if that is left to the outbox sweeper. Idempotent.
+    /// </summary>
+    [Alias("announce-caption")] Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation);
 
     /// <summary>Deletes the picture, wherever it is used.</summary>
     [Alias("remove")] Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation);

@@ -115,6 +115,12 @@ public interface IRecommendationsGrain : IGrainWithStringKey
     [Alias("write")] Task<Outcome<RecommendationsView>> Write(
         Command command, ImmutableArray<WrittenRecommendation> items, CancellationToken cancellation);
 
+    /// <summary>Corrects one recommendation or, without a number, adds it at the end. The others stay as they are.</summary>
+    [Alias("put")] Task<Outcome<RecommendationsView>> Put(Command command, WrittenRecommendation item, CancellationToken cancellation);
+
+    /// <summary>Removes one recommendation that has no answer. Idempotent.</summary>
+    [Alias("remove")] Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation);
+
     /// <summary>
     /// Records what the service answers. For its editors; for editors of the update's owner, if nobody at the service can do it. Idempotent. The earlier answer
     /// stays in the history, unless its text is erased.

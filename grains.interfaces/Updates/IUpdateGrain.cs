@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Journals;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Updates;
 
@@ -16,6 +17,14 @@ public interface IUpdateGrain : ITells, IActsWhenDue
 {
     /// <summary>Creates the update as <c>draft</c>, or as <c>inviting</c> if other centres are invited.</summary>
     [Alias("draft")] Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation);
+
+    /// <summary>
+    /// Saves a text of an activity's minutes, and creates the update as a draft with exactly that text. The version in
+    /// <paramref name="source"/> is the one that the edit is based on. Nothing is saved if the caller cannot begin an
+    /// update. A repeated command completes an interrupted one.
+    /// </summary>
+    [Alias("draft-from-minutes")] Task<Outcome<UpdateView>> DraftFromMinutes(
+        Command command, OrganisationId owner, PartSource source, PartText text, CancellationToken cancellation);
 
     /// <summary>Returns what the caller may see of the update; <c>update.not_found</c> if it does not exist or the caller may see nothing.</summary>
     [Alias("get")] Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation);

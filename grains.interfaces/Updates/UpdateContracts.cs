@@ -154,6 +154,18 @@ public sealed partial record UpdateDraft(
     /// <summary>The files of the owner to attach, in their order.</summary>
     [Id(0)]
     public ImmutableArray<FileId> Files { get; init; } = [];
+
+    /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
+    [Id(1)]
+    public string? PictureAlt { get; init; }
+
+    /// <summary>True to refuse the command if the update would have only titles.</summary>
+    [Id(2)]
+    public bool RequiresBody { get; init; }
+
+    /// <summary>Another update of the owner, whose content fills what this draft leaves empty.</summary>
+    [Id(3)]
+    public UpdateId? CopyOf { get; init; }
 }
 
 /// <summary>Changes to an update. Null fields stay unchanged.</summary>
@@ -209,6 +221,18 @@ public sealed partial record UpdateChange(
     /// <summary>When it is published. If that is refused, nothing is saved. Null, and for a published update, it stays as it is.</summary>
     [Id(7)]
     public Publication? Then { get; init; }
+
+    /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
+    [Id(8)]
+    public string? PictureAlt { get; init; }
+
+    /// <summary>True to refuse the command if the update would have only titles.</summary>
+    [Id(9)]
+    public bool RequiresBody { get; init; }
+
+    /// <summary>True if nobody has chosen the <see cref="Kind"/>: a change of what others have accepted is refused.</summary>
+    [Id(10)]
+    public bool IsKindUndecided { get; init; }
 
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now) =>

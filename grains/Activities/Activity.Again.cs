@@ -38,8 +38,7 @@ internal sealed partial record Activity
         profile = owner == Owner ? profile : profile with { Place = null, Partners = [], Offering = null };
         return (new(
             owner, profile, Format, new(new(starts, null), new(end, null), null),
-            [.. Programme(new(starts, end, null)).Select(
-                it => new ProgrammeSession(new(it.Starts, null), new(it.Ends, null), it.Title, it.Track, it.Room, it.Speakers))],
+            SessionsAt(starts!.Value, end),
             [], new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null), Rules)
         {
             IsUnlisted = Facts.IsUnlisted, CertificateAfter = CertificateAfter,

@@ -28,6 +28,25 @@ internal sealed partial record Activity
             : new DatesOffered(offered);
     }
 
+    /// <summary>Proposes one more date. With the first, the activity's own time becomes a proposal too.</summary>
+    public Decision<ActivityEvent> AddDate(Caller by, ActivityTime date)
+    {
+        var earlier = Dates.IsEmpty && Facts?.Times is { Starts: { } starts, Ends: { } ends } ? [new(starts, ends, [])] : Dates;
+        return OfferDates(by, [.. earlier.Select(TimeOf), date]);
+    }
+
+    /// <summary>Gives the activity one of the proposed dates. Its programme moves with it, by local time.</summary>
+    public Decision<ActivityEvent> ChooseDate(Caller by, DateTimeOffset starts, DateTimeOffset now)
+    {
+        if (Dates.FirstOrDefault(it => it.Starts == starts) is not { } date)
+        {
+            return ForOrganisers(by) ?? ActivityRefusals.NoTime;
+        }
+
+        var change = ActivityChange.None with { Time = TimeOf(date), Programme = SessionsAt(date.Starts, date.Ends) };
+        return Change(by, basedOn: null, change, ActivityContext.Nothing, now);
+    }
+
     /// <summary>Records which of the proposed dates suit a centre.</summary>
     public Decision<ActivityEvent> AnswerDates(Caller by, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting) => ForAnswering(by, centre) switch
     {
@@ -36,6 +55,14 @@ internal sealed partial record Activity
         _ when Dates.Where(it => it.Suits.Contains(centre)).Select(it => it.Starts).ToHashSet().SetEquals(suiting) => Decision.AlreadySo,
         _ => new DatesAnswered(centre, [.. suiting.Where(start => Dates.Any(it => it.Starts == start)).Distinct().Order()]),
     };
+
+    private static ActivityTime TimeOf(DateOption date) => new(new(date.Starts, null), new(date.Ends, null), Period: null);
+
+    private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts, DateTimeOffset ends) =>
+    [
+        .. Programme(new(starts, ends, Period: null)).Select(
+            it => new ProgrammeSession(new(it.Starts, null), new(it.Ends, null), it.Title, it.Track, it.Room, it.Speakers)),
+    ];
 
     private ImmutableArray<DateOption> After(DatesOffered it) =>
         [.. it.Dates.Select(date => new DateOption(

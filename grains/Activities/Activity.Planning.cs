@@ -96,6 +96,14 @@ internal sealed partial record Activity
         _ => new OrganiserAccepted(centre),
     };
 
+    /// <summary>Records that an organiser has seen a change of format or schedule, unless there is a newer revision.</summary>
+    public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) => ForAnswering(by, centre) switch
+    {
+        { } refusal => refusal,
+        _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
+        _ => Decision.AlreadySo,
+    };
+
     /// <summary>
     /// Declines the invitation, or withdraws from an activity that the centre had accepted. That ends the link for the door, because every
     /// organiser may have seen it.

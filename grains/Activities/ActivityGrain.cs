@@ -37,9 +37,12 @@ internal sealed partial class ActivityGrain(
             Profile = activity.Profile with { Picture = PictureOf(activity.Profile.Picture), Questions = activity.Profile.QuestionsAfter(null) },
         };
         var context = await ContextFor(activity.Profile, [.. activity.Organisers, activity.Owner], activity.Programme, cancellation);
-        return await UnlessClosed(
+        var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
+        var outcome = await UnlessClosed(
             command, [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)],
-            it => it.Propose(command.By, activity, context, Clock.Now()), cancellation);
+            it => alt.AddTo(it.Propose(command.By, activity, context, Clock.Now()), Clock.Now()), cancellation);
+        await alt.Announce(outcome.Succeeded);
+        return outcome;
     }
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
@@ -87,18 +90,33 @@ internal sealed partial class ActivityGrain(
         OrganisationId[] beginning = change.Then == ActivityStep.None ? [] : [.. Journal.Durable.State.Organisers];
         var closed = await GrainFactory.ClosedAmong(
             [.. beginning, .. change.Organisers ?? [], .. (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id)], command.By, cancellation);
-        Decision<ActivityEvent> Decide(Activity activity) => activity
-            .WithoutClosed(activity.Change(command.By, basedOn, change, context, Clock.Now()), [.. closed.Intersect(beginning)])
-            .UnlessClosed(closed, activity.Joining);
-        return change.ErasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
+        var picture = (change.ProfileFrom(now) ?? now)?.Picture;
+        var alt = await AltTextChange.Find(GrainFactory, command.By, picture, change.PictureAlt, cancellation);
+        var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Shown(command, Decide, AppendExtras.None, cancellation);
+        await alt.Announce(outcome.Succeeded);
+        return outcome;
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var decision = activity
+                .WithoutClosed(activity.Change(command.By, basedOn, change, context, Clock.Now()), [.. closed.Intersect(beginning)])
+                .UnlessClosed(closed, activity.Joining);
+            return alt.AddTo(decision, Clock.Now());
+        }
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
         UnlessClosed(command, [centre], it => it.Accept(command.By, centre), cancellation);
 
-    public Task<Outcome<ActivityView>> OfferDates(Command command, ImmutableArray<ActivityTime> dates, CancellationToken cancellation) =>
-        Shown(command, it => it.OfferDates(command.By, dates), AppendExtras.None, cancellation);
+    public Task<Outcome<ActivityView>> Acknowledge(Command command, OrganisationId centre, long revision, CancellationToken cancellation) =>
+        Shown(command, it => it.Acknowledge(command.By, centre, revision), AppendExtras.None, cancellation);
+
+    public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
+        Shown(command, it => it.AddDate(command.By, time), AppendExtras.None, cancellation);
+
+    public Task<Outcome<ActivityView>> ChooseDate(Command command, DateTimeOffset starts, CancellationToken cancellation) =>
+        Shown(command, it => it.ChooseDate(command.By, starts, Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<ActivityView>> AnswerDates(
         Command command, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting, CancellationToken cancellation) =>
@@ -262,9 +280,9 @@ internal sealed partial class ActivityGrain(
     /// <summary>An empty id removes the picture.</summary>
     private static PictureId? PictureOf(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
-    /// <summary>Says which picture or offering does not exist, or is not for the caller.</summary>
+    /// <summary>Says which new picture or offering does not exist, or is not for the caller.</summary>
     private async Task<Refusal?> Missing(Caller by, PictureId? named, OfferingId? of, CancellationToken cancellation) =>
-        named is { Value.Length: > 0 } picture
+        named is { Value.Length: > 0 } picture && picture != Journal.Durable.State.Facts?.Profile.Picture
             && ((await GrainFactory.Picture(picture).Get(cancellation)).Value is not { } found || !by.MayEditFor(found.Owner)) ? ActivityRefusals.NoSuchPicture
         : of is { } offering && offering != Journal.Durable.State.Facts?.Profile.Offering
             && !(await GrainFactory.Offering(offering).Get(by, cancellation)).Succeeded ? ActivityRefusals.NoSuchOffering

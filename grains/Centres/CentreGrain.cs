@@ -6,6 +6,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -24,14 +25,15 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
     private OrganisationId Id => new(IdText);
 
     public Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation) =>
-        Write(command, profile, erasesEarlier: false, cancellation);
+        Write(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
-    public async Task<Outcome<CentreView>> Edit(Command command, CentreProfile profile, bool erasesEarlier, CancellationToken cancellation)
+    public async Task<Outcome<CentreView>> Edit(
+        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation)
     {
         var stored = Journal.Durable.State.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
         var (contact, forHours) = HoursContact.Edited(profile.Contact ?? CentreContact.None, shown, stored);
-        var saved = await Write(command, profile with { Contact = contact }, erasesEarlier, cancellation);
+        var saved = await Write(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
 
         // The outbox tells the hours only what has changed in the profile, which may have had the right number already.
         // A repeated command takes this step too, because the first one may have ended before it.
@@ -71,7 +73,8 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(View);
 
-    private async Task<Outcome<CentreView>> Write(Command command, CentreProfile profile, bool erasesEarlier, CancellationToken cancellation)
+    private async Task<Outcome<CentreView>> Write(
+        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation)
     {
         if (profile.Picture is { Value.Length: > 0 } picture && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id)
         {
@@ -85,9 +88,11 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
             profile = profile with { Contact = profile.Contact with { OpeningHours = null } };
         }
 
-        Decision<CentreEvent> Decide(Centre centre) => centre.Put(command.By, Id, profile);
+        var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
+        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile), clock.Now());
         var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
+        await alt.Announce(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome.Select(View);
     }

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
@@ -81,6 +83,20 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     public async Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) => await large.Query(
         $"SELECT content FROM file_part WHERE upload = {of.Upload} AND number = {number}",
         row => FileCipher.Decrypt(of.Secret, number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
+
+    public async Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation)
+    {
+        var first = await Store(salt: "");
+        var stored = first.Succeeded ? first : await Store(salt: draft.Parts.Upload);
+        await Discard(draft.Parts, CancellationToken.None);
+        return stored;
+
+        Task<Outcome<FileView>> Store(string salt)
+        {
+            var digest = Digest.Of($"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}");
+            return GrainFactory.File(new($"fil-{digest[..24]}")).Store(new(by, $"desk-file:{digest}", "desk"), draft, cancellation);
+        }
+    }
 
     public Task Discard(FileParts parts, CancellationToken cancellation) => store.Write(
         [Statement.Of($"DELETE FROM file_part WHERE upload = {parts.Upload} AND NOT EXISTS (SELECT 1 FROM file WHERE upload = {parts.Upload})")],

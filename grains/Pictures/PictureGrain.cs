@@ -14,7 +14,8 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>Reentrant, because it asks the things that show the picture, and they ask for it.</summary>
 [GrainType("picture"), Reentrant]
-internal sealed class PictureGrain(IJournal<Picture, PictureEvent> journal, IReadModel readModel, PictureFeeds feeds)
+internal sealed class PictureGrain(
+    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds)
     : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
 {
     private PictureId Id => new(IdText);
@@ -48,6 +49,27 @@ internal sealed class PictureGrain(IJournal<Picture, PictureEvent> journal, IRea
                 AppendExtras.None with { Personal = [StoredPictures.Describe(Id, caption)] }, cancellation),
             cancellation);
     }
+
+    public async Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation)
+    {
+        // The messages first: one that is written later belongs to a caption that is not read here.
+        var messages = await store.ReadOutbox(Journal.Stream, cancellation);
+        if ((await Get(cancellation)).Value is { Picture.Caption: var caption })
+        {
+            var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
+            Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
+            var outcome = await Record(command, it => it.Describe(by, HashOf(caption), followers), AppendExtras.Silent, cancellation);
+            if (!outcome.Succeeded)
+            {
+                return false;
+            }
+        }
+
+        await Task.WhenAll(messages.Select(it => store.MarkDelivered(Journal.Stream, it.Version, cancellation)));
+        return true;
+    }
+
+    public Task<bool> Tell(CancellationToken cancellation) => AnnounceCaption(Caller.System, cancellation);
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {

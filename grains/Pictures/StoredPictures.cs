@@ -28,6 +28,9 @@ internal static class StoredPictures
         Statement.Of(
             $"UPDATE picture SET alt = {caption.Alt}, focus_x = {caption.FocusX}, focus_y = {caption.FocusY} WHERE id = {id.Value}") with { Erases = true };
 
+    public static Statement SetAlt(PictureId id, string alt) =>
+        Statement.Of($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}") with { Erases = true };
+
     public static ImmutableArray<Statement> Erase(PictureId id) =>
     [
         Statement.Of($"DELETE FROM picture_file WHERE picture = {id.Value}") with { Erases = true },

@@ -36,6 +36,12 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
             cancellation);
     }
 
+    public Task<Outcome<RecommendationsView>> Put(Command command, WrittenRecommendation item, CancellationToken cancellation) => Rewrite(
+        command, all => all.FirstOrDefault(it => it.Number == item.Number) is { } old ? all.Replace(old, item) : all.Add(item), cancellation);
+
+    public Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation) =>
+        Rewrite(command, all => all.RemoveAll(it => it.Number == number), cancellation);
+
     public async Task<Outcome<RecommendationsView>> Answer(
         Command command, int number, RecommendationAnswer answer, bool erasesEarlier, CancellationToken cancellation)
     {
@@ -82,6 +88,16 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
         // The first line of what the centre writes is the name of the service.
         string? TextOf(StoredEntry entry) =>
             Body(entry) is not { } body ? null : entry.Step == RecommendationStep.Written ? body[(body.IndexOf('\n', StringComparison.Ordinal) + 1)..] : body;
+    }
+
+    /// <summary>The grain is not reentrant, so no other command comes between reading the list and writing it.</summary>
+    private async Task<Outcome<RecommendationsView>> Rewrite(
+        Command command, Func<ImmutableArray<WrittenRecommendation>, ImmutableArray<WrittenRecommendation>> change,
+        CancellationToken cancellation)
+    {
+        var stored = (await Get(command.By, cancellation)).Value?.Items ?? [];
+        var items = stored.Select(it => new WrittenRecommendation(it.Number, it.Written.Text ?? "", it.Service, it.Name));
+        return await Write(command with { Expected = command.Expected ?? Journal.Durable.Version }, change([.. items]), cancellation);
     }
 
     private static ImmutableArray<StoredText> Text(ReportRecommendations of, int number, RecommendationStep step, string text) =>

@@ -126,7 +126,8 @@ internal sealed partial record Update
             : draft.FirstPublished is not null && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed
             : facts.NotCentres.Contains(draft.Owner) ? UpdateRefusals.OwnerNotACentre
             : draft.Invite.Contains(draft.Owner) ? UpdateRefusals.OwnerInvited
-            : UpdateContentRules.Check(draft.Content) ?? UpdateContentFields.All.Check(draft.Content) ?? CheckMembers(said) ?? facts.Check(by);
+            : UpdateContentRules.Check(draft.Content, draft.RequiresBody) ?? UpdateContentFields.All.Check(draft.Content)
+                ?? CheckMembers(said) ?? facts.Check(by);
         if (refusal is not null)
         {
             return refusal;
@@ -167,8 +168,8 @@ internal sealed partial record Update
         UpdateViewer who, UpdateChange change, ContentHashes said, UpdateContent content, UpdateContext facts, DateTimeOffset now,
         ReplacedAttachments? replaced = null)
     {
-        if ((ForOwner(who) ?? UpdateContentRules.Check(content) ?? CheckMembers(said) ?? CheckAudience(said) ?? CheckRedacted(change, said)
-            ?? facts.Check(who.By)) is { } refusal)
+        if ((ForOwner(who) ?? UpdateContentRules.Check(content, change.RequiresBody) ?? CheckMembers(said)
+            ?? CheckAudience(said) ?? CheckRedacted(change, said) ?? facts.Check(who.By)) is { } refusal)
         {
             return refusal;
         }
@@ -196,6 +197,7 @@ internal sealed partial record Update
             (UpdateState.Merged, _) => UpdateRefusals.IsMerged,
             (_, { IsEmpty: true }) => Decision.AlreadySo,
             _ when IsPublicSoon && !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ when change.IsKindUndecided && Accepted.Any() && !said.SaysTheSame(Said) => UpdateRefusals.KindUndecided,
             var (_, events) => events,
         };
     }

@@ -6,8 +6,9 @@ namespace NetworkBackend.Updates;
 internal static class UpdateContentRules
 {
     /// <summary>The first violation; null if the content is valid.</summary>
-    public static Refusal? Check(UpdateContent content) =>
+    public static Refusal? Check(UpdateContent content, bool requiresBody = false) =>
         content.Texts.IsDefaultOrEmpty ? UpdateRefusals.NoText
+        : requiresBody && content.Texts.All(it => string.IsNullOrWhiteSpace(it.Body)) ? UpdateRefusals.NoBody
         : content.Texts.Any(it => string.IsNullOrWhiteSpace(it.Title)) ? UpdateRefusals.NoTitle
         : content.Texts.Any(it => it.Title.Any(char.IsControl)) ? UpdateRefusals.TitleOfSeveralLines
         : content.Texts.Any(it => !Update.Languages.Contains(it.Language)) ? UpdateRefusals.UnknownLanguage

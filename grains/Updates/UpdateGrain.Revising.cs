@@ -4,6 +4,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
@@ -62,19 +63,22 @@ internal sealed partial class UpdateGrain
         var isOld = false;
         var invited = change.Invite ?? [];
         var closed = await GrainFactory.ClosedAmong(change.Then is null ? invited : invited.Add(before.Owner), command.By, cancellation);
+        var alt = await AltTextChange.Find(GrainFactory, command.By, content.Picture, change.PictureAlt, cancellation);
         var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, stored, revision: null, cancellation)
             : await Record(command, Decide, extras, cancellation);
+        await alt.Announce(outcome.Succeeded);
         return (outcome, isOld && !outcome.Succeeded);
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer who)
         {
             isOld = (attached is not null && update.Said.Attached != before.Said.Attached) || (replaced is not null && update.Writings != writings);
             var erased = replaced is null ? null : replaced with { ReasonHash = reason.Hash };
-            return isOld ? UpdateRefusals.WrittenMeanwhile
+            var decision = isOld ? UpdateRefusals.WrittenMeanwhile
                 : update.Revise(who, change, UpdateTexts.Changed(update.Said, change, attached), content, facts, Clock.Now(), erased)
                     .Unless(UpdateContentFields.All.Check(content, now))
                     .Then(events => update.With(events).Advance(who, change.Then, facts, Clock.Now()))
                     .UnlessClosed(closed, update.Joining);
+            return alt.AddTo(decision, Clock.Now());
         }
     }
 }

@@ -37,34 +37,6 @@ internal sealed partial class UpdateGrain(
         await context.Invoke();
     }
 
-    public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
-    {
-        var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
-        var quoted = draft.Source is { } source ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
-            : null;
-        if (quoted?.Refusal is { } refusal)
-        {
-            return refusal;
-        }
-
-        if (quoted?.Value is { } part && draft.Content.Texts.IsEmpty)
-        {
-            draft = draft with { Content = draft.Content with { Texts = [new(part.Language, part.Title, part.Text)] } };
-        }
-
-        var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
-        draft = draft with { Content = draft.Content with { Files = files } };
-        var facts = await lookup.Facts(draft.Owner, [draft.Owner, .. draft.Invite], draft.Content.Networks, cancellation) with
-        {
-            LacksPicture = await lookup.LacksPicture(draft.Owner, draft.Content.Picture, cancellation),
-            LacksFile = files.Length < draft.Files.Distinct().Count(),
-        };
-        var (said, stored) = UpdateTexts.Of(draft.Content);
-        return await UnlessClosed(
-            command, [draft.Owner, .. draft.Invite], (it, who) => it.Draft(who, draft, said, facts, Clock.Now(), quoted?.Value?.Source),
-            AppendExtras.None with { Texts = stored, BeginsStream = true }, cancellation);
-    }
-
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);

@@ -53,6 +53,11 @@ internal static class UpdateRefusals
     public static Refusal ImportedNotJoint { get; } = new(
         RefusalKind.Conflict, "update.imported_not_joint", "Imported updates cannot become joint. Write an update about the news, and invite centres to it.");
     public static Refusal NoText { get; } = new(RefusalKind.Invalid, "update.no_text", "The update needs a text in at least one language.");
+    public static Refusal NoBody { get; } = new(
+        RefusalKind.Invalid, "update.no_body", "The update has only titles. Write a `body`, or leave `requireBody` out.");
+    public static Refusal KindUndecided { get; } = new(
+        RefusalKind.Invalid, "update.change_kind_required",
+        "Other centres have their names on the update. Say with `newContent` whether this is new content or a correction.");
     public static Refusal NoTitle { get; } = new(RefusalKind.Invalid, "update.no_title", "Give the text in each language a title.");
     public static Refusal TitleOfSeveralLines { get; } = new(
         RefusalKind.Invalid, "update.title_of_several_lines", "A title must be a single line. Remove line breaks, tabs and other control characters.");

@@ -9,6 +9,12 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
     /// <summary>Events of shared streams that follow from these, given the version and time of the last one; null for none.</summary>
     public Func<long, DateTimeOffset, ImmutableArray<SharedEvent>>? Shared { get; init; }
 
+    /// <summary>
+    /// Statements on data outside the event log; null for none. They are written also without events, unless the command
+    /// has <see cref="AppendExtras.RememberNothing"/>. <see cref="Then"/> keeps only those of the first decision.
+    /// </summary>
+    public ImmutableArray<Statement>? Personal { get; init; }
+
     public static implicit operator Decision<TEvent>(TEvent change) => new([change], null);
 
     public static implicit operator Decision<TEvent>(Refusal refusal) => new([], refusal);

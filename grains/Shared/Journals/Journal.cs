@@ -330,7 +330,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
             Expected: before.Version,
             Events: events.MoveToImmutable(),
             Texts: texts,
-            Personal: extras.Personal,
+            Personal: extras.Personal.AddRange(decision.Personal ?? []),
             Message: message,
             Command: new(command.Id, command.Fingerprint),
             By: command.By,

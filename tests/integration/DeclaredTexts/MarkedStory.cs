@@ -91,7 +91,8 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         await Type($"/desk/{id}/apningstider#uke", markedHours.FirstVisit);
         return async () =>
         {
-            await Done(Grains.Centre(id).Edit(By(Editor(id)), Cleared(CentreProfileFields.All, marked) with { Name = "Huset" }, erasesEarlier: true, default));
+            await Done(Grains.Centre(id).Edit(
+                By(Editor(id)), Cleared(CentreProfileFields.All, marked) with { Name = "Huset" }, pictureAlt: null, erasesEarlier: true, default));
             await Done(Grains.Hours(id).Put(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default));
         };
     }

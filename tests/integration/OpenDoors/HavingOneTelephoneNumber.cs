@@ -128,11 +128,11 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         Assert.True((await grain.Put(command, profile, default)).Succeeded);
         Assert.Equal((First, Second), await Numbers(centre));
 
-        Assert.True((await grain.Edit(command, profile, erasesEarlier: false, default)).Succeeded);
+        Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
         Assert.Equal((First, First), await Numbers(centre));
 
         await PutCentre(centre, Third, any);
-        Assert.True((await grain.Edit(command, profile, erasesEarlier: false, default)).Succeeded);
+        Assert.True((await grain.Edit(command, profile, pictureAlt: null, erasesEarlier: false, default)).Succeeded);
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 

@@ -9,6 +9,16 @@ namespace NetworkBackend.Tests.Activities;
 public class AnsweringForACentre
 {
     [Fact]
+    public void acknowledges_only_the_revision_that_was_shown_and_accepts_no_invitation_with_it()
+    {
+        var postponed = Confirmed.After(it => it.Reshape(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon));
+        Assert.Equal("so", Word(postponed.Acknowledge(Editor(Kbt), Kbt, Confirmed.Revision)));
+        Assert.Equal("yes", Word(postponed.Acknowledge(Editor(Kbt), Kbt, postponed.Revision)));
+        Assert.Equal("so", Word(postponed.Acknowledge(Editor(Varres), Varres, postponed.Revision)));
+        Assert.Equal("role.editor_required", Word(postponed.Acknowledge(Reader(Kbt), Kbt, postponed.Revision)));
+    }
+
+    [Fact]
     public void is_for_its_own_editors()
     {
         Assert.Equal("organiser.not_your_centre", Word(Proposed.Accept(Editor(Sagatun), Kbt)));

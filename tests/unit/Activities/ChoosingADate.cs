@@ -29,6 +29,30 @@ public class ChoosingADate
     }
 
     [Fact]
+    public void adds_a_date_to_the_planned_one_and_to_those_of_others()
+    {
+        var added = Proposed.After(it => it.AddDate(Editor(Sagatun), In(20))).After(it => it.AddDate(Editor(Sagatun), In(10)));
+        Assert.Equal([0, 10, 20], added.Dates.Select(it => (it.Starts - Starts).Days));
+        Assert.Equal("so", Word(added.AddDate(Editor(Sagatun), In(10))));
+        Assert.Equal("activity.not_found", Word(Activity.None.AddDate(Editor(Sagatun), In(10))));
+    }
+
+    [Fact]
+    public void keeps_the_hours_of_the_programme_when_the_clocks_change()
+    {
+        var toWinter = TimeSpan.FromDays(60) + TimeSpan.FromHours(1);
+        var planned = Propose(Conference with { Programme = [new(Time.Starts!, Time.Ends!, "Hele dagen", null, null, [])] })
+            .After(it => it.AddDate(Editor(Sagatun), new(new(Starts + toWinter, null), new(Ends + toWinter, null), null)));
+
+        var chosen = planned.After(it => it.ChooseDate(Editor(Sagatun), Starts + toWinter, Noon));
+
+        Assert.Equal([(Starts + toWinter, Ends + toWinter)], chosen.Facts!.Programme.Select(it => (it.Starts, it.Ends)));
+        Assert.Equal("so", Word(chosen.ChooseDate(Editor(Sagatun), Starts + toWinter, Noon)));
+        Assert.Equal("activity.no_time", Word(planned.ChooseDate(Editor(Sagatun), Noon, Noon)));
+        Assert.Equal("activity.not_organiser", Word(planned.ChooseDate(Editor(Kbt), Starts, Noon)));
+    }
+
+    [Fact]
     public void is_for_those_who_arrange_it_until_the_public_knows()
     {
         Assert.Equal("activity.not_organiser", Word(Proposed.OfferDates(Editor(Kbt), [In(1)])));

@@ -96,14 +96,15 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var profile = model.Form.Bind(request) with { Picture = edit.Picture };
-        var saved = activity is null ? await Propose(request, profile, programme ?? [], cancellation)
-            : await grains.Activity(activity.Id).Change(request.Command(), edit.Expected, ChangeIn(request, activity, profile, programme), cancellation);
+        var saved = activity is null ? await Propose(edit, profile, programme ?? [], cancellation)
+            : await grains.Activity(activity.Id).Change(request.Command(), edit.Expected, ChangeIn(edit, activity, profile, programme), cancellation);
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/aktiviteter/{it.Id}", StepIn(request) == default ? "lagret" : "aktivitet-publisert"));
     }
 
     private async Task<Outcome<ActivityView>> Propose(
-        DeskRequest request, ActivityProfile profile, ImmutableArray<ProgrammeSession> programme, CancellationToken cancellation)
+        Edit edit, ActivityProfile profile, ImmutableArray<ProgrammeSession> programme, CancellationToken cancellation)
     {
+        var request = edit.Request;
         var format = request.Choice("format", ActivityFormat.Physical);
         PoolPlan seats = new(ActivitySeats.SeatsIn(request), []);
         SeatPlan plan = format == ActivityFormat.Digital ? new(null, seats, null)
@@ -114,6 +115,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             CertificateAfter = request.Number("bevis"),
             Then = StepIn(request),
+            PictureAlt = edit.PictureAlt,
             Welcome = request.LineOrNull("mottak", NewActivityLimits.Welcome),
         };
         var activity = CourseDates.Repeat(once, request);
@@ -124,8 +126,9 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     private static bool IsMovedTooLate(DeskRequest it, ActivityView? activity) => activity is { State: not ActivityState.Proposed } && it.Has("fra")
         && (it.Text("fra"), it.Text("til")) != (Field.Local(activity.Starts), Field.Local(activity.Ends));
 
-    private static ActivityChange ChangeIn(DeskRequest request, ActivityView activity, ActivityProfile profile, ImmutableArray<ProgrammeSession>? programme)
+    private static ActivityChange ChangeIn(Edit edit, ActivityView activity, ActivityProfile profile, ImmutableArray<ProgrammeSession>? programme)
     {
+        var request = edit.Request;
         var time = activity.State == ActivityState.Proposed ? TimeIn(request, activity) : null;
         return new(
             profile with { Picture = profile.Picture ?? new PictureId("") }, time, programme,
@@ -135,6 +138,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             Then = StepIn(request),
             ErasesEarlier = request.ErasesEarlier,
+            PictureAlt = edit.PictureAlt,
             Welcome = request.Line("mottak", NewActivityLimits.Welcome),
             CertificateAfter = request.Number("bevis") != activity.CertificateAfter ? request.Number("bevis") ?? 0 : null,
         };
@@ -166,22 +170,14 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     {
         var grain = grains.Activity(activity.Id);
         var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == it.Text("velg"));
-        var changed = chosen is not null ? await grain.Change(it.Command(), null, new(
-                null, new(new(chosen.Starts, null), new(chosen.Ends, null), null), ProgrammeLines.Moved(activity, chosen.Starts), null, null, null),
-                cancellation)
+        var changed = chosen is not null ? await grain.ChooseDate(it.Command(), chosen.Starts, cancellation)
             : it.Has("velg") ? it.At.Words.UnknownButton
-            : it.Has("dato-fra")
-                ? await grain.OfferDates(it.Command(), [.. OfferedWith(activity), new(it.Time("dato-fra"), it.Time("dato-til"), null)], cancellation)
+            : it.Has("dato-fra") ? await grain.AddDate(it.Command(), new(it.Time("dato-fra"), it.Time("dato-til"), null), cancellation)
             : await grain.AnswerDates(
                 it.Command(), it.Organisation,
                 [.. activity.Dates.Select(date => date.Starts).Where(date => it.Form["passer"].Contains(NorwegianDates.Machine(date)))], cancellation);
         return changed.Succeeded ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret") : await Show(it.With(changed.Refusal), cancellation);
     }
-
-    /// <summary>Returns the proposed dates or, if there are none yet, the activity's current date.</summary>
-    private static IEnumerable<ActivityTime> OfferedWith(ActivityView activity) =>
-        from date in activity is { Dates.IsEmpty: true, Starts: { } starts, Ends: { } ends } ? [new DateOption(starts, ends, [])] : activity.Dates
-        select new ActivityTime(new(date.Starts, null), new(date.Ends, null), null);
 
     private Task<DeskResponse> ShowShape(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
         Shape(request, activity, outcome: null, cancellation);

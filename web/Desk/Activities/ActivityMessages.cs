@@ -221,6 +221,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Ta bort tidspunktet. Det som er utsatt eller avlyst, har ingen dato.",
             "Ta bort tidspunktet. Det som er utsett eller avlyst, har ingen dato.",
             "Remove the time. Something that is postponed or cancelled has no date."),
+        new(
+            "proceedings.text_redacted",
+            "Denne teksten er slettet for godt og kan ikke brukes igjen.",
+            "Denne teksten er sletta for godt og kan ikkje brukast att.",
+            "This text is erased for good and cannot be used again."),
         new("proceedings.no_question", "Skriv spørsmålet først.", "Skriv spørsmålet først.", "Write the question first."),
         new(
             "proceedings.not_one_line",

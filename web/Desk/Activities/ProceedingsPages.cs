@@ -8,9 +8,7 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
@@ -96,15 +94,14 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     {
         var (request, activity) = (edit.Request, found.Activity.Id);
         var text = found.Form.Bind(request) with { ErasesEarlier = request.ErasesEarlier };
-        var saved = await grains.Proceedings(activity).Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
-        if (!saved.Succeeded || request.Button != "sak")
+        if (request.Button != "sak")
         {
-            return saved.Refusal?.Code == "proceedings.text_redacted" ? DeskWords.Unreadable(request.At.Words.TextIsErased)
-                : saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
+            var saved = await grains.Proceedings(activity).Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
+            return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
         }
 
-        UpdateDraft draft = new(request.Organisation, new([], [], [], []), [], Source: new(activity, found.Part, null));
-        var drafted = await grains.Update(request.Made<UpdateId>("upd")).Draft(request.Command(":draft"), draft, cancellation);
+        var drafted = await grains.Update(request.Made<UpdateId>("upd")).DraftFromMinutes(
+            request.Command(), request.Organisation, new(activity, found.Part, (int)edit.Expected), text, cancellation);
         return drafted.Select(it => DeskResponse.To($"{request.At.Home}/saker/{it.Id}", "lagret"));
     }
 }

@@ -27,12 +27,8 @@ internal static class ProgrammeLines
     }
 
     /// <summary>Moves the programme with the activity's start, unchanged otherwise.</summary>
-    public static ImmutableArray<ProgrammeSession> Moved(ActivityView activity, DateTimeOffset starts) =>
-        Moved(activity.Programme, activity.Starts, starts);
-
-    /// <inheritdoc cref="Moved(ActivityView, DateTimeOffset)"/>
     public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, DateTimeOffset? from, DateTimeOffset starts) =>
-        [.. programme.Select(it => Kept(it, starts - from.GetValueOrDefault(starts)))];
+        [.. programme.Select(it => Kept(it, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts)))];
 
     /// <summary>Parses the programme. Sessions of unchanged lines keep their speakers, and move with the activity.</summary>
     /// <param name="text">The text.</param>

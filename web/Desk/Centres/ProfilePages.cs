@@ -92,7 +92,7 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
         }
 
         var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
-        var saved = await grains.Centre(request.Organisation).Edit(edit.Command, profile, request.ErasesEarlier, cancellation);
+        var saved = await grains.Centre(request.Organisation).Edit(edit.Command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation);
         return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
     }
 }

@@ -26,11 +26,14 @@ internal sealed record Edit(DeskRequest Request, long Expected, ImmutableArray<A
 
     /// <summary>The chosen picture; null for none.</summary>
     public PictureId? Picture => PictureId.TryFrom(Request.Text(PictureUploads.Id), out var id) ? id : null;
+
+    /// <summary>Its description, which is saved with the command.</summary>
+    public string PictureAlt => Request.Line("alt", int.MaxValue);
 }
 
 /// <summary>Saves the forms of what several people edit. A form that is not saved is shown again with all its input.</summary>
 internal sealed class FormEditor(
-    IGrainFactory grains, PageRenderer renderer, PersonalDataGate gate, FileUploads files, PictureUploads pictures,
+    IGrainFactory grains, PageRenderer renderer, PersonalDataGate gate, FileUploads files,
     IEnumerable<IWrittenTogether> histories) : ISingleton
 {
     /// <summary>How often a form is merged again when others save between reading and writing.</summary>
@@ -61,7 +64,7 @@ internal sealed class FormEditor(
                 return question;
             }
 
-            var undescribed = hasConflicts ? null : await pictures.Describe(edit, cancellation);
+            var undescribed = hasConflicts ? null : PictureUploads.Undescribed(edit);
             var outcome = undescribed ?? await write(edit, model, cancellation);
             if (outcome.Succeeded)
             {

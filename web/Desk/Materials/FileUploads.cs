@@ -1,14 +1,10 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.UnsavedTexts;
@@ -151,7 +147,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         }
 
         FileId? replaces = field.StartsWith(NewVersion, StringComparison.Ordinal) && FileId.TryFrom(field[NewVersion.Length..], out var old) ? old : null;
-        var stored = await Store(by, file.ToDraft(organisation, replaces), cancellation);
+        var stored = await grains.FileQueries.StoreOnce(by, file.ToDraft(organisation, replaces), cancellation);
         return !stored.Succeeded ? new(Wrong, $"{stored.Refusal.Code} {name}")
             : replaces is { } before ? new($"{InPlaceOf}{before}", stored.Value.File.Id.Value)
             : new(Ids, stored.Value.File.Id.Value);
@@ -159,24 +155,4 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
     private async Task<ImmutableArray<(AttachedFile File, string Text)>> Texts(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
         files.IsEmpty ? [] : [.. files.Zip(await grains.FileQueries.Texts([.. files.Select(it => it.Id)], cancellation))];
-
-    /// <summary>The same file sent twice is stored once, unless it was erased in between, or more of it could be read.</summary>
-    private async Task<Outcome<FileView>> Store(Caller by, FileDraft draft, CancellationToken cancellation)
-    {
-        var stored = await Store(by, draft, "", cancellation);
-        if (!stored.Succeeded)
-        {
-            stored = await Store(by, draft, draft.Parts.Upload, cancellation);
-        }
-
-        await intake.Discard(draft.Parts); // unless the file has them
-        return stored;
-    }
-
-    private async Task<Outcome<FileView>> Store(Caller by, FileDraft draft, string salt, CancellationToken cancellation)
-    {
-        var same = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(
-            string.Create(CultureInfo.InvariantCulture, $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}"))));
-        return await grains.File(new($"fil-{same[..24]}")).Store(new(by, $"desk-file:{same}", "desk"), draft, cancellation);
-    }
 }

@@ -15,8 +15,6 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     /// <summary>The checkbox that removes it.</summary>
     public const string Removed = "uten-bilde";
 
-    private const int LongestDescription = 1000;
-
     /// <summary>Returns a picture with its caption; null if there is none.</summary>
     public static async Task<ShownPicture?> Find(DeskContext at, PictureId? id, CancellationToken cancellation = default) =>
         id is { } picture ? (await at.Grains.PictureQueries.Find([picture], cancellation)).FirstOrDefault() : null;
@@ -27,7 +25,7 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         var (picture, words) = (await Find(at, stored, cancellation), at.Words);
         var description = Field.Group(
             words.WhatItShows,
-            Field.Line(words.WhatItShows, "alt", picture?.Caption.Alt) with { MaxLength = LongestDescription, IsPublic = true },
+            Field.Line(words.WhatItShows, "alt", picture?.Caption.Alt) with { MaxLength = PictureCaptionLimits.Alt, IsPublic = true },
             Field.Checkbox(words.OnlyDecorates, "pynt", picture is { Caption.Alt.Length: 0 }, "ja"));
         return [Field.Hidden(Id, picture?.Id.Value) with { Label = words.Picture, Fold = Form.Unplaced }, description with { Fold = Form.Unplaced }];
     }
@@ -46,18 +44,12 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         }
 
         var id = request.Made<PictureId>("pic", ":picture");
-        PictureCaption caption = new(request.Line("alt", LongestDescription));
+        PictureCaption caption = new(request.Line("alt", PictureCaptionLimits.Alt));
         var stored = await grains.Picture(id).Store(request.Command(":picture"), request.Organisation, caption, sizes, cancellation);
         return stored.Succeeded ? request.WithFields((Id, id.Value), (Removed, default)) : request.With(stored.Refusal);
     }
 
-    /// <summary>Saves the description of the form's picture, if it has changed.</summary>
-    public async Task<Refusal?> Describe(Edit edit, CancellationToken cancellation)
-    {
-        var (request, alt) = (edit.Request, edit.Request.Line("alt", LongestDescription));
-        return await Find(request.At, edit.Picture, cancellation) is not { } picture ? null
-            : alt.Length == 0 && !request.Has("pynt") ? DeskWords.Unreadable(request.At.Words.DescribePicture)
-            : alt == picture.Caption.Alt ? null
-            : (await grains.Picture(picture.Id).Describe(request.Command(":describe"), picture.Caption with { Alt = alt }, cancellation)).Refusal;
-    }
+    /// <summary>An empty description means decoration, so the form has to say that it is meant.</summary>
+    public static Refusal? Undescribed(Edit edit) => edit is { Picture: not null, PictureAlt: "" } && !edit.Request.Has("pynt")
+        ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture) : null;
 }

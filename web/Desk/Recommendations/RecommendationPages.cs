@@ -53,13 +53,9 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     /// <summary>Adds, corrects or removes one recommendation. The others stay as they are.</summary>
     private async Task<DeskResponse> Write(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
-        var now = (await grains.Recommendations(id).Get(it.By, cancellation)).Value;
         var number = it.Number("nummer");
-        ImmutableArray<WrittenRecommendation> items = [
-            .. (now?.Items ?? []).Where(item => item.Number != number || !it.Has("fjern")).Select(item => item.Number == number
-                ? Written(it, number) : new(item.Number, item.Written.Text ?? "", item.Service, item.Name)),
-            .. number is null ? new[] { Written(it, null) } : []];
-        var outcome = await grains.Recommendations(id).Write(it.Command(expected: now?.Version), items, cancellation);
+        var outcome = it.Has("fjern") ? await grains.Recommendations(id).Remove(it.Command(), number ?? 0, cancellation)
+            : await grains.Recommendations(id).Put(it.Command(), Written(it, number), cancellation);
         return await After(it, id, outcome, cancellation);
     }
 

@@ -124,13 +124,12 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         }
 
         var activity = grains.Activity(id);
-        if (said == "lest" && (await activity.Get(it.By, cancellation)).Value?.Revision != it.Number("versjon"))
+        var answer = said switch
         {
-            return DeskResponse.To(it.At.Home); // changed again since the page was shown, so the task stays
-        }
-
-        var answer = said != "nei" ? await activity.Accept(it.Command(), it.Organisation, cancellation)
-            : await activity.Leave(it.Command(), it.Organisation, cancellation);
+            "ja" => await activity.Accept(it.Command(), it.Organisation, cancellation),
+            "nei" => await activity.Leave(it.Command(), it.Organisation, cancellation),
+            _ => await activity.Acknowledge(it.Command(), it.Organisation, it.Number("versjon") ?? 0, cancellation),
+        };
         return answer.Succeeded ? DeskResponse.To(it.At.Home, said == "lest" ? null : said) : await List(it.With(answer.Refusal), cancellation);
     }
 }

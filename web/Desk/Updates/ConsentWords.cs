@@ -21,10 +21,6 @@ internal static class ConsentWords
             "Saken får bare deres navn. De andre blir spurt igjen, og får navnet sitt tilbake når de svarer ja.",
             "Saka får berre namnet dykkar. Dei andre blir spurde igjen, og får namnet sitt tilbake når dei svarer ja.",
             "The update will have only your name. The others are asked again, and their names return when they say yes."];
-        public string SayWhatIsChanged => words[
-            "Si om dette bare er en retting, eller nytt innhold. Andre sentre har navnet sitt på saken.",
-            "Sei om dette berre er ei retting, eller nytt innhald. Andre senter har namnet sitt på saka.",
-            "Say whether this is only a correction, or new content. Other centres have their names on the update."];
         public string WhatTheySaid => words["Svar fra de andre", "Svar frå dei andre", "Answers from the others"];
         public string TakeBackQuestion => words[
             "Ta tilbake spørsmålet", "Ta tilbake spørsmålet", "Withdraw the invitation"];

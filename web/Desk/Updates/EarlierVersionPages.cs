@@ -55,9 +55,8 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         if (it.Button == Back)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
-            var kind = found.Update.Centres.Any(centre => centre.Consent == ConsentState.Accepted) ? UpdateChangeKind.NewContent : UpdateChangeKind.Correction;
-            var taken = await grains.Update(found.Update.Id).Revise(
-                it.Command(expected: found.Update.Version), new(found.Version.Content.Texts, null, null, null, null) { Kind = kind }, cancellation);
+            UpdateChange change = new(found.Version.Content.Texts, null, null, null, null) { Kind = UpdateChangeKind.NewContent };
+            var taken = await grains.Update(found.Update.Id).Revise(it.Command(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}", "lagret")
                 : await renderer.Desk<EarlierVersionPage>(it.At.With(taken.Refusal), found);
         }

@@ -32,10 +32,6 @@ internal static class ErasingWords
             "Då blir alle tidlegare versjonar av denne teksten borte, òg for dykk, og ingen kan hente dei fram att.",
             "All earlier versions of this text are then gone, for you too, and nobody can bring them back."];
 
-        public string TextIsErased => words[
-            "Denne teksten er slettet for godt og kan ikke brukes igjen.",
-            "Denne teksten er sletta for godt og kan ikkje brukast att.",
-            "This text is erased for good and cannot be used again."];
         public string EarlierVersionsLead => words[
             "Alle kan lese tidligere versjoner av en sak som er publisert. Åpne en versjon for å ta den tilbake eller slette den.",
             "Alle kan lese tidlegare versjonar av ei sak som er publisert. Opne ein versjon for å ta han tilbake eller slette han.",

@@ -4,7 +4,6 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -77,16 +76,9 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.To($"{it.At.Home}/saker");
         }
 
-        var content = update.Content;
-        var standings = content.Networks.IsEmpty ? [] : await grains.NetworkQueries.Standings(content.Networks, it.Organisation, cancellation);
-        content = content with
-        {
-            // The centre may have left a network since, and pictures can be removed.
-            Networks = [.. content.Networks.Where(network => standings.Any(now => now.Id == network && now is { IsMember: true, IsClosed: false }))],
-            Picture = (await PictureUploads.Find(it.At, content.Picture, cancellation))?.Id,
-        };
+        UpdateDraft copy = new(it.Organisation, new([], [], [], []), Invite: []) { CopyOf = update.Id };
         var id = it.Made<UpdateId>("upd");
-        var drafted = await grains.Update(id).Draft(it.Command(), new(it.Organisation, content, []), cancellation);
+        var drafted = await grains.Update(id).Draft(it.Command(), copy, cancellation);
         return drafted.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{id}", "lagret") : await Removed(it.With(drafted.Refusal), update, cancellation);
     }
 

@@ -115,17 +115,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return await renderer.Desk<UpdateFormPage>(request.At, model with { Preview = request.Button == "vis" ? content : null });
         }
 
-        var change = ChangeIn(request, content, model.Saved);
-        var saysTheSame = change is { Texts: null, Picture: null, HasNoPicture: false, Files: null, Media: null };
-        var error = request.Text("nar").Length > 0 && request.Time("nar") is null ? request.At.Words.GiveTime
-            : publishes && content.Texts.All(it => string.IsNullOrWhiteSpace(it.Body)) ? request.At.Words.WriteSomething
-            : model.HasOtherNames && !saysTheSame && !request.Has("endring") ? request.At.Words.SayWhatIsChanged
-            : null;
+        var change = ChangeIn(request, content, model.Saved) with { PictureAlt = edit.PictureAlt, RequiresBody = publishes };
         UpdateDraft draft = new(request.Organisation, content with { Files = [] }, change.Invite ?? [], PublishAt: change.Then?.At)
         {
-            Publish = change.Then is { IsNow: true }, Files = change.Files ?? [],
+            Publish = change.Then is { IsNow: true }, Files = change.Files ?? [], PictureAlt = edit.PictureAlt, RequiresBody = publishes,
         };
-        var saved = error is not null ? DeskWords.Unreadable(error)
+        var saved = request.Text("nar").Length > 0 && request.Time("nar") is null ? DeskWords.Unreadable(request.At.Words.GiveTime)
             : await (model.Saved is null ? update.Draft(request.Command(), draft, cancellation) : update.Revise(edit.Command, change, cancellation));
         var address = change.Invite is not null || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
         return saved.Select(it => DeskResponse.To(address, it switch
@@ -151,6 +146,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             Material = typed.Material == stored.Material ? null : typed.Material,
             IsNoMaterial = typed.Material is null && stored.Material is not null,
             Kind = request.Text("endring") == UpdateForm.Correction ? UpdateChangeKind.Correction : UpdateChangeKind.NewContent,
+            IsKindUndecided = !request.Has("endring"),
             Then = UpdateForm.PublicationIn(request, saved),
             ErasesEarlier = request.ErasesEarlier,
         };

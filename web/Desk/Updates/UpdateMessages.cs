@@ -46,6 +46,16 @@ internal sealed class UpdateMessages : IDeskMessages
             "Noen har slettet dette utkastet. Det du skrev, står her fortsatt. Du kan hente utkastet tilbake under Saker, Slettet.",
             "Nokon har sletta dette utkastet. Det du skreiv, står her framleis. Du kan hente utkastet tilbake under Saker, Sletta.",
             "Someone has deleted this draft. What you wrote is still here. You can bring the draft back under Updates, Deleted."),
+        new(
+            "update.no_body",
+            "Skriv litt tekst før du publiserer.",
+            "Skriv litt tekst før du publiserer.",
+            "Write some text before you publish."),
+        new(
+            "update.change_kind_required",
+            "Si om dette bare er en retting, eller nytt innhold. Andre sentre har navnet sitt på saken.",
+            "Sei om dette berre er ei retting, eller nytt innhald. Andre senter har namnet sitt på saka.",
+            "Say whether this is only a correction, or new content. Other centres have their names on the update."),
         new("update.no_title", "Saken trenger en tittel.", "Saka treng ein tittel.", "The update needs a title."),
         new("update.no_text", "Skriv en tittel først.", "Skriv ein tittel først.", "Enter a title first."),
         new(

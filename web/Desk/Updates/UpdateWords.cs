@@ -48,10 +48,6 @@ internal static class UpdateWords
             "Skriv tidspunktet som dato og klokkeslett, eller la det stå tomt.",
             "Skriv tidspunktet som dato og klokkeslett, eller lat det stå tomt.",
             "Enter a date and a time, or leave it empty."];
-        public string WriteSomething => words[
-            "Skriv litt tekst før du publiserer.",
-            "Skriv litt tekst før du publiserer.",
-            "Write some text before you publish."];
         public string TakeBack => words["Trekk saken tilbake", "Trekk saka tilbake", "Withdraw the update"];
         public string DeleteDraft => words["Slett utkastet", "Slett utkastet", "Delete the draft"];
         public string ForNetworks => words[

@@ -22,8 +22,12 @@ internal sealed class Reachable
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of a refusal is no refusal.
+    // Only the desk sends an alternative text with another command.
     private static readonly string[] left =
-        ["DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals), "OutagePages.Await"];
+    [
+        "DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals), "OutagePages.Await",
+        "AltTextChange",
+    ];
 
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
     private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies = [];

@@ -1,0 +1,114 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Creates the update: with its own content, from minutes, or as a copy.</summary>
+internal sealed partial class UpdateGrain
+{
+    public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
+    {
+        var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
+        var quoted = draft.Source is { } source ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
+            : null;
+        if (quoted?.Refusal is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (quoted?.Value is { } part && draft.Content.Texts.IsEmpty)
+        {
+            draft = draft with { Content = draft.Content with { Texts = [new(part.Language, part.Title, part.Text)] } };
+        }
+
+        var filled = draft.CopyOf is { } original ? await Copy(command.By, original, draft, cancellation) : draft;
+
+        // A refusal goes through the journal, which answers a repeated command although the original is gone.
+        return filled.Succeeded ? await Create(command, filled.Value, quoted?.Value?.Source, cancellation)
+            : await Record(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
+    }
+
+    public async Task<Outcome<UpdateView>> DraftFromMinutes(
+        Command command, OrganisationId owner, PartSource source, PartText text, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        if (await CannotDraft(command.By, owner, text, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var saved = await GrainFactory.Proceedings(source.Activity)
+            .Write(command, source.Part, basedOn: source.Version ?? 0, text, cancellation);
+        if (!saved.Succeeded)
+        {
+            return saved.Refusal;
+        }
+
+        UpdateDraft draft = new(owner, new([], [], [], []), Invite: [], Source: source with { Version = saved.Value.Part.Version });
+
+        // Not the caller's token: a browser that leaves must not stop the command halfway.
+        return await Draft(command.Step("draft"), draft, CancellationToken.None);
+    }
+
+    private async Task<Outcome<UpdateView>> Create(
+        Command command, UpdateDraft draft, Provenance? source, CancellationToken cancellation)
+    {
+        var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
+        draft = draft with { Content = draft.Content with { Files = files } };
+        var facts = await lookup.Facts(draft.Owner, [draft.Owner, .. draft.Invite], draft.Content.Networks, cancellation) with
+        {
+            LacksPicture = await lookup.LacksPicture(draft.Owner, draft.Content.Picture, cancellation),
+            LacksFile = files.Length < draft.Files.Distinct().Count(),
+        };
+        var (said, stored) = UpdateTexts.Of(draft.Content);
+        var alt = await AltTextChange.Find(GrainFactory, command.By, draft.Content.Picture, draft.PictureAlt, cancellation);
+        var outcome = await UnlessClosed(
+            command, [draft.Owner, .. draft.Invite],
+            (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source), Clock.Now()),
+            AppendExtras.None with { Texts = stored, BeginsStream = true }, cancellation);
+        await alt.Announce(outcome.Succeeded);
+        return outcome;
+    }
+
+    /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
+    private async Task<Refusal?> CannotDraft(Caller by, OrganisationId owner, PartText text, CancellationToken cancellation)
+    {
+        UpdateDraft draft = new(owner, new([new("nb", text.Title, text.Text)], [], [], []), Invite: []);
+        var (said, _) = UpdateTexts.Of(draft.Content);
+        var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
+        var closed = await GrainFactory.ClosedAmong([owner], by, cancellation);
+        return Update.None.Draft(by, draft, said, facts, Clock.Now()).UnlessClosed(closed, Update.None.Joining).Refusal;
+    }
+
+    /// <summary>Fills a draft from another update, without networks that the owner has left, and without what was erased.</summary>
+    private async Task<Outcome<UpdateDraft>> Copy(Caller by, UpdateId from, UpdateDraft draft, CancellationToken cancellation)
+    {
+        var found = await GrainFactory.Update(from).Get(by, cancellation);
+        if (!found.Succeeded || found.Value.Owner != draft.Owner)
+        {
+            return found.Refusal ?? UpdateRefusals.NotTheOwner;
+        }
+
+        var (own, original) = (draft.Content, found.Value.Content);
+        var facts = await lookup.Facts(draft.Owner, centres: [], original.Networks, cancellation);
+        var picture = await lookup.LacksPicture(draft.Owner, original.Picture, cancellation) ? null : original.Picture;
+        var files = await lookup.Files(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
+        var content = original with
+        {
+            Texts = own.Texts.IsEmpty ? original.Texts : own.Texts,
+            Topics = own.Topics.IsEmpty ? original.Topics : own.Topics,
+            Tags = own.Tags.IsEmpty ? original.Tags : own.Tags,
+            Networks = own.Networks.IsEmpty ? [.. original.Networks.Except([.. facts.Closed, .. facts.Foreign])] : own.Networks,
+            Audience = own.Audience == Audience.Public ? original.Audience : own.Audience,
+            Picture = own.Picture ?? picture,
+            Media = own.Media.IsEmpty ? original.Media : own.Media,
+            Material = own.Material ?? original.Material,
+        };
+        return draft with { Content = content, Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files };
+    }
+}

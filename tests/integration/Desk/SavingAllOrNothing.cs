@@ -1,0 +1,222 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Callers;
+using NetworkBackend.Pictures;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>A form that reaches several grains shows nothing of itself before its one command has succeeded.</summary>
+[Collection("desk")]
+public class SavingAllOrNothing(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Theory, OnDatabases]
+    public Task shows_a_description_and_a_new_file_only_with_the_update(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    {
+        var centre = await on.Centre();
+        using var kari = await Visitor.For(on, centre);
+        var (picture, file) = await PublishWithAttachments(kari);
+
+        await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
+        Assert.Equal(("Et bål", 1), await Shown());
+        await kari.Press("Lagre endringen", ("tittel-nb", ""));
+        Assert.Contains("Saken trenger en tittel", kari.Text, StringComparison.Ordinal);
+        Assert.Equal(("Et bål", 1), await Shown());
+        await kari.Press("Lagre endringen", ("tittel-nb", "Fjelltur"));
+        Assert.Equal(("Et fjell", 2), await Shown());
+
+        // The update itself has no event then.
+        await kari.Press("Lagre endringen", ("alt", "En topp"));
+        Assert.Equal(("En topp", 2), await Shown());
+        await kari.Press("Lagre endringen", ("alt", "En varde"), ("slett-gammelt", "on"));
+        Assert.Equal(("En varde", 2), await Shown());
+
+        async Task<(string, int)> Shown()
+        {
+            var alt = await AltOf(on, picture);
+            Assert.Equal(alt, await AltInFeed(on, centre));
+            var files = on.Services.GetRequiredService<IGrainFactory>().FileQueries;
+            return (alt, (await files.Serve(Caller.Public, new(file), number: null, default))!.File.Number);
+        }
+    });
+
+    [Fact]
+    public async Task brings_a_description_into_the_feeds_after_a_crash_behind_the_commit()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        var (picture, _) = await PublishWithAttachments(kari);
+        Assert.Equal("Et bål", await AltInFeed(gateway, centre));
+        var (store, stream) = (gateway.Services.GetRequiredService<IEventStore>(), $"picture/b:{picture}");
+        var now = gateway.Services.GetRequiredService<TimeProvider>().Now();
+        var version = (await Grains.Picture(new(picture)).Get(default)).Value!.Version;
+        var change = await AltTextChange.Find(Grains, Caller.System, new PictureId(picture), "Et fjell", default);
+
+        await store.Write(change.AddTo<PictureEvent>(Decision.AlreadySo, now).Personal!.Value, now, default);
+
+        // As the sweeper does, unless it came first.
+        foreach (var _ in await store.ReadOutbox(stream, default))
+        {
+            Assert.True(await Grains.Teller(stream).Tell(default));
+        }
+
+        Assert.Equal(["picture.described"], (await store.Read(stream, version, 10, default)).Select(it => it.Type));
+        Assert.Equal("Et fjell", await AltInFeed(gateway, centre));
+        Assert.Empty(await store.ReadOutbox(stream, default));
+    }
+
+    [Fact]
+    public async Task lets_a_co_organiser_keep_a_picture_that_only_its_owner_describes()
+    {
+        var (centre, other) = (await gateway.Centre(), await gateway.Centre());
+        using var kari = await Visitor.For(gateway, centre);
+        using var ola = await Visitor.For(gateway, other);
+        await kari.Open($"/desk/{centre}/aktiviteter/ny");
+        await kari.Press("Lagre", ("tittel", "Tur"), ("spor", other), ("bilde", WritingTogether.Picture()));
+        await kari.Press("Lagre", ("alt", "Et bål"));
+        var (activity, picture) = (IdOf(kari), Typist.ValueOf(kari, "bilde-id")!);
+        await kari.Press("Lagre", ("alt", "Et fjell"), ("tittel", ""));
+        Assert.Equal((422, "Et bål"), (kari.Status, await AltOf(gateway, picture)));
+        await kari.Press("Lagre", ("tittel", "Tur"));
+        await ola.Open($"/desk/{other}/aktiviteter/{activity}");
+        await ola.Press("Ja, vi er med og arrangerer");
+        await ola.Open($"/desk/{other}/aktiviteter/{activity}");
+
+        await ola.Press("Lagre", ("tittel", "Lang tur"));
+        await ola.Press("Lagre", ("tittel", "Kort tur"), ("alt", "Et vann"));
+
+        var stored = await gateway.Operator.Get($"/v1/activities/{activity}");
+        Assert.Equal((422, "Lang tur", "Et fjell"), (ola.Status, stored.Text("title"), await AltOf(gateway, picture)));
+    }
+
+    [Fact]
+    public async Task describes_the_picture_of_a_centre_with_its_profile()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/senteret");
+        await kari.PressEnter(("alt", "Huset"), ("bilde", WritingTogether.Picture()));
+        var picture = Typist.ValueOf(kari, "bilde-id")!;
+
+        await kari.PressEnter(("alt", "Døra"), ("epost", "post"));
+        Assert.Equal((422, "Huset"), (kari.Status, await AltOf(gateway, picture)));
+        await kari.PressEnter(("epost", ""));
+        Assert.Equal("Døra", await AltOf(gateway, picture));
+    }
+
+    [Fact]
+    public async Task makes_news_of_minutes_once_or_saves_neither()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/aktiviteter/ny");
+        await kari.Press("Lagre", ("tittel", "Møte"));
+        PartSource source = new(new(IdOf(kari)), PartId.Minutes, Version: 0);
+        var (minutes, update) = (Grains.Proceedings(source.Activity), Grains.Update(new("upd-fromminutes1")));
+        Command command = new(new(null, new(centre), Role.Editor, [], null), gateway.Name("minutes"), "");
+        PartText text = new("Referat", "Første.");
+
+        // The command was interrupted after its first step, and somebody has written on.
+        Assert.True((await minutes.Write(command, source.Part, basedOn: 0, text, default)).Succeeded);
+        await kari.Open($"/desk/{centre}/aktiviteter/{source.Activity}/referat");
+        await kari.Press("Lag en sak av teksten", ("tekst-tekst", "Andre."));
+        Assert.Equal("Andre.", Typist.ValueOf(kari, "tekst-nb")?.Trim());
+        foreach (var isRepeated in new[] { false, true })
+        {
+            var drafted = await update.DraftFromMinutes(command, new(centre), source, text, default);
+            Assert.Equal(("Første.", isRepeated), (drafted.Value?.Content.Texts[0].Body.Trim(), drafted.Replayed));
+        }
+
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, anyVersion)).IsStatus(200);
+        var refused = await Grains.Update(new("upd-fromminutes2"))
+            .DraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
+        Assert.Equal("centre.closed", refused.Refusal?.Code);
+        Assert.Equal("Andre.", (await minutes.Get(command.By, source.Part, version: null, default)).Value?.Text.Trim());
+    }
+
+    [Fact]
+    public async Task copies_a_withdrawn_update_with_what_is_left_of_its_attachments()
+    {
+        var owner = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, owner);
+        var (picture, file) = await PublishWithAttachments(kari);
+        var copyOf = IdOf(kari);
+        await kari.Follow("Trekk saken tilbake");
+        await kari.Press("Trekk saken tilbake", ("grunn", "Feil dato"));
+        await kari.Press("Lag ny sak av denne");
+        Assert.Equal((picture, file), (Typist.ValueOf(kari, "bilde-id"), Typist.ValueOf(kari, "fil-id")));
+
+        (await gateway.Operator.Delete($"/v1/pictures/{picture}")).IsStatus(204);
+        var copy = (await gateway.Operator.Post("/v1/updates", new { owner, copyOf, texts = Texts("Ny dato.") })).IsStatus(201).Json;
+        Assert.Equal("Ny dato.", copy.GetProperty("texts")[0].GetProperty("body").GetString());
+        Assert.Equal((1, false), (copy.GetProperty("files").GetArrayLength(), copy.TryGetProperty("picture", out _)));
+        var foreign = await gateway.Operator.Post("/v1/updates", new { owner = await gateway.Centre(), copyOf });
+        Assert.Equal("update.not_owner", foreign.Text("code"));
+    }
+
+    [Fact]
+    public async Task gives_programs_the_rules_of_the_desk_only_if_they_ask()
+    {
+        var (owner, other) = (await gateway.Centre(), await gateway.Centre());
+        var empty = await gateway.Operator.Post("/v1/updates", new { owner, texts = Texts(" "), requireBody = true });
+        Assert.Equal("update.no_body", empty.Text("code"));
+        var draft = await gateway.Operator.Post("/v1/updates", new { owner, texts = Texts(""), inviteCentres = new[] { other } });
+        var path = $"/v1/updates/{draft.IsStatus(201).Text("id")}";
+        Assert.Null(await Refusal(new { texts = Texts("En"), requireChangeKind = true }));
+        (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+
+        Assert.Equal("update.no_body", await Refusal(new { texts = Texts(""), requireBody = true }));
+        Assert.Equal("update.change_kind_required", await Refusal(new { texts = Texts("To"), requireChangeKind = true }));
+        Assert.Null(await Refusal(new { texts = Texts("En"), tags = new[] { owner }, requireChangeKind = true }));
+        Assert.Null(await Refusal(new { texts = Texts("To"), requireChangeKind = true, newContent = false }));
+        Assert.Null(await Refusal(new { texts = Texts("") }));
+
+        async Task<string?> Refusal(object patch) =>
+            await gateway.Operator.Patch(path, patch, anyVersion) is { Status: not 200 } reply ? reply.Text("code") : null;
+    }
+
+    [Fact]
+    public async Task loses_no_recommendation_that_is_added_at_the_same_time()
+    {
+        var report = await gateway.Operator.Post(
+            "/v1/updates", new { owner = await gateway.Centre(), texts = Texts("Les."), material = new { kind = "report" } });
+        var list = Grains.Recommendations(new(report.IsStatus(201).Text("id")));
+        Command command = new(Caller.System, gateway.Name("recommend"), "");
+
+        await Task.WhenAll("abca".Select(it => list.Put(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default)));
+        var removed = await list.Remove(command.Step("remove"), 2, default);
+        var late = await list.Put(command.Step("late"), new(2, "Rettet", null, "Kommunen"), default);
+
+        Assert.Equal([1, 3], removed.Value!.Items.Select(it => it.Number));
+        Assert.Equal(NetworkBackend.Recommendations.RecommendationRefusals.NoSuchNumber.Code, late.Refusal?.Code);
+    }
+
+    private static async Task<(string Picture, string File)> PublishWithAttachments(Visitor writer)
+    {
+        await writer.Follow("Skriv en sak");
+        await writer.Press(
+            "Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("bilde", WritingTogether.Picture()), ("alt", "Bål"),
+            ("fil", Pdf("første")));
+        await writer.Press("Publiser", ("alt", "Et bål"));
+        return (Typist.ValueOf(writer, "bilde-id")!, Typist.ValueOf(writer, "fil-id")!);
+    }
+
+    private static async Task<string> AltOf(RunningGateway on, string picture) =>
+        (await on.Operator.Get($"/v1/pictures/{picture}")).Text("alt");
+
+    private static async Task<string?> AltInFeed(RunningGateway on, string centre) =>
+        (await on.Public.Get($"/v1/feeds/centres/{centre}")).Items.Single().GetProperty("picture").GetProperty("alt").GetString();
+
+    private static object[] Texts(string body) => [new { language = "nb", title = "Tur", body }];
+
+    private static NamedFile Pdf(string content) => new(Encoding.UTF8.GetBytes($"%PDF-1.4 {content}"), "plan.pdf");
+
+    private static string IdOf(Visitor visitor) => visitor.Address.Split('/', '?')[4];
+}
