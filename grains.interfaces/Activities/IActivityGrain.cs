@@ -133,7 +133,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("correct-entry")] Task<Outcome<RegistrationView>> Correct(
         Command command, RegistrationId id, RegistrantDetails details, CancellationToken cancellation);
 
-    /// <summary>The same with a number of people, as in <see cref="Resize"/>. Both change in one transaction, or neither.</summary>
+    /// <summary>
+    /// The same with a number of people, while registration is open. They keep their seats, and get more only if enough
+    /// are free. Details and number change in one transaction, or neither does.
+    /// </summary>
     [Alias("correct-party")] Task<Outcome<RegistrationView>> CorrectParty(
         Command command, RegistrationId id, RegistrantDetails details, int? party, CancellationToken cancellation);
 
@@ -184,12 +187,6 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>Chooses the attendance mode after a format change, or switches to the other mode, at the end of its waiting list.</summary>
     [Alias("choose")] Task<Outcome<RegistrationView>> Choose(Command command, RegistrationId id, AttendanceMode mode, CancellationToken cancellation);
-
-    /// <summary>
-    /// Changes the number of people. They keep their seats, and get more only if enough are free. For the participant and organisers, while registration is
-    /// open.
-    /// </summary>
-    [Alias("resize")] Task<Outcome<RegistrationView>> Resize(Command command, RegistrationId id, int party, CancellationToken cancellation);
 
     /// <summary>Records that a participant attended, of an activity over several days on the day that it is. For organisers.</summary>
     [Alias("attend")] Task<Outcome<RegistrationView>> Attend(Command command, RegistrationId id, CancellationToken cancellation);

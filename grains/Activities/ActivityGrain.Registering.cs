@@ -128,9 +128,6 @@ internal sealed partial class ActivityGrain
     public Task<Outcome<RegistrationView>> Choose(Command command, RegistrationId id, AttendanceMode mode, CancellationToken cancellation) =>
         OfRegistrant(command, id, (it, _) => it.Choose(id, mode, Clock.Now()), cancellation);
 
-    public Task<Outcome<RegistrationView>> Resize(Command command, RegistrationId id, int party, CancellationToken cancellation) =>
-        OfRegistrant(command, id, (it, _) => it.Resize(id, party, Clock.Now()), cancellation);
-
     public Task<Outcome<RegistrationView>> Attend(Command command, RegistrationId id, CancellationToken cancellation) =>
         Ticked(command, id, it => it.Attend(command.By, id, Clock.Now()), cancellation);
 
