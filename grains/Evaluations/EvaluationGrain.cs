@@ -40,7 +40,8 @@ internal sealed class EvaluationGrain(
 
     public async Task<Outcome<EvaluationView>> Answer(Command command, string? code, ImmutableArray<EvaluationAnswer> answers, CancellationToken cancellation)
     {
-        StoredText?[] texts = [.. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Of("", it.Text.Trim()))];
+        // The hash stays in the event log. Without a salt, it would confirm a guess of a name that was removed.
+        StoredText?[] texts = [.. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Salted(it.Text.Trim()))];
         ImmutableArray<GivenAnswer> given = [.. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash))];
         var found = await Standing(command.By, cancellation);
         if (!found.Succeeded)
@@ -52,7 +53,7 @@ internal sealed class EvaluationGrain(
         var ticket = code is not null ? tickets.Of(Id, code) : standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
         var noTicket = ticket is not null ? null : code is null ? EvaluationRefusals.NotThere : EvaluationRefusals.NoSuchCode;
         var isRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation);
-        AppendExtras extras = new([.. texts.OfType<StoredText>().DistinctBy(it => it.Hash)], ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)])
+        AppendExtras extras = new([.. texts.OfType<StoredText>()], ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)])
         {
             NeedsNoHistory = true,
         };
@@ -98,7 +99,6 @@ internal sealed class EvaluationGrain(
     public async Task<Outcome<EvaluationResults>> RedactWords(
         Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation)
     {
-        // Salted, because an answer that was erased before can have had the same words.
         return ShortenedAnswer.Of(text.Trim(), words) is { } left
             ? await Erase(command, text, WrittenText.Salted(left), reason, cancellation) : EvaluationRefusals.NoSuchWords;
     }
@@ -143,7 +143,7 @@ internal sealed class EvaluationGrain(
         }
     }
 
-    /// <summary>Finds shown answers by their text. Forms change line ends, and shortened answers have salted hashes.</summary>
+    /// <summary>Finds shown answers by their text. Forms change line ends, and hashes are salted since 0.5.0.</summary>
     private async Task<ImmutableArray<string>> HashesOf(string text, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);

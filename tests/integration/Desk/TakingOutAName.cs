@@ -1,3 +1,4 @@
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Gateway.Running;
 
@@ -81,6 +82,7 @@ public class TakingOutAName(RunningGateway gateway)
     [Fact]
     public async Task leaves_a_gap_in_an_answer()
     {
+        const string Answer = "Per Navngitt og Åse\r\nlyttet til Ola.";
         var (centre, id) = await Activity();
         var evaluation = $"/v1/activities/{id}/evaluation";
         await gateway.Begin($"/v1/activities/{id}");
@@ -89,7 +91,7 @@ public class TakingOutAName(RunningGateway gateway)
         await kari.Press("Lag lapper", ("antall", "3"));
         foreach (var code in kari.Page.QuerySelectorAll(".slips span + span").Select(it => it.TextContent))
         {
-            var answers = new[] { new { key = "best", text = "Per Navngitt og Åse\r\nlyttet til Ola." } };
+            var answers = new[] { new { key = "best", text = Answer } };
             (await gateway.Public.Post($"{evaluation}/answers", new { code, answers })).IsStatus(200);
         }
 
@@ -108,6 +110,11 @@ public class TakingOutAName(RunningGateway gateway)
         Assert.Equal(Enumerable.Repeat("[…] og […]\nlyttet til […].", 3), kari.Page.QuerySelectorAll(".as-written").Select(it => it.TextContent));
         await kari.Press("Slett for godt");
         Assert.DoesNotContain("lyttet", kari.Text, StringComparison.Ordinal);
+
+        // Whoever reads the log must not be able to confirm a guess of the name.
+        var log = (await gateway.Operator.Get($"/v1/audit?stream=evaluation/{id}")).IsStatus(200).Json.GetRawText();
+        Assert.Contains("\"hashes\"", log, StringComparison.Ordinal);
+        Assert.DoesNotContain(WrittenText.Hash("", Answer), log, StringComparison.Ordinal);
     }
 
     private async Task<(string Centre, string Id)> Activity()
