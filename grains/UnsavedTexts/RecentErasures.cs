@@ -61,6 +61,11 @@ internal sealed class RecentErasures(IReadModel readModel, IRegistrationsKey sec
             // A text that was written again says nothing about the age of a page.
             string[] remaining = [.. (await StreamTexts.Read(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.In)];
             var missed = Since(bases.Except(BasesOf(remaining)));
+            if (missed.Length == 0)
+            {
+                continue;
+            }
+
             var marks = missed.SelectMany(it => it.Marks.Split(' ')).ToHashSet();
             ErasedWords words = new(it => marks.Contains(digest(it)), remaining);
             text = text with { Title = words.RemoveFromTitle(text.Title), Fields = [.. text.Fields.Select(words.RemoveFromField)] };
