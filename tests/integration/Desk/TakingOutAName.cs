@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Gateway.Running;
@@ -112,9 +114,10 @@ public class TakingOutAName(RunningGateway gateway)
         Assert.DoesNotContain("lyttet", kari.Text, StringComparison.Ordinal);
 
         // Whoever reads the log must not be able to confirm a guess of the name.
-        var log = (await gateway.Operator.Get($"/v1/audit?stream=evaluation/{id}")).IsStatus(200).Json.GetRawText();
-        Assert.Contains("\"hashes\"", log, StringComparison.Ordinal);
-        Assert.DoesNotContain(WrittenText.Hash("", Answer), log, StringComparison.Ordinal);
+        var events = await gateway.Services.GetRequiredService<IReadModel>().Query(
+            $"SELECT payload FROM journal WHERE type = {"evaluation.answered"}", row => row.Text("payload"), default);
+        Assert.NotEmpty(events);
+        Assert.DoesNotContain(WrittenText.Hash("", Answer), string.Concat(events), StringComparison.Ordinal);
     }
 
     private async Task<(string Centre, string Id)> Activity()
