@@ -91,6 +91,7 @@ add_manual() {
     -e "s|^eval .*deploy/package\.sh --clients.*|packages=/path/to/the/clients version=$2|"
   )
   cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
+  printf '# Recovery network backend %s\n\nBegin with [Install](docs/deployment.md).\n' "$2" >"$1/README.md"
   for page in contributing.md performance.md adr/0042-tests-begin-on-a-fixed-day.md; do
     rm "$1/docs/$page"
     # A link to the page becomes text that says where it is.
