@@ -99,8 +99,8 @@ internal sealed class EvaluationGrain(
     public async Task<Outcome<EvaluationResults>> RedactWords(
         Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation)
     {
-        return ShortenedAnswer.Of(text.Trim(), words) is { } left
-            ? await Erase(command, text, WrittenText.Salted(left), reason, cancellation) : EvaluationRefusals.NoSuchWords;
+        var left = ShortenedAnswer.Of(text.Trim(), words);
+        return left.Succeeded ? await Erase(command, text, WrittenText.Salted(left.Value), reason, cancellation) : left.Refusal;
     }
 
     protected override Task HandleDue(CancellationToken cancellation)

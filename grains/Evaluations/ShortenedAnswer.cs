@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using NetworkBackend.Outcomes;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Evaluations;
@@ -9,22 +10,22 @@ internal static class ShortenedAnswer
 {
     private const string Letter = @"[\p{L}\p{M}\p{N}]";
 
-    /// <summary>The answer with a gap for each occurrence of these words or phrases; null if it lacks one of them.</summary>
-    public static string? Of(string answer, ImmutableArray<string> phrases)
+    /// <summary>The answer with a gap for each occurrence of these words or phrases; refused if it lacks one of them.</summary>
+    public static Outcome<string> Of(string answer, ImmutableArray<string> phrases)
     {
-        var isRemoved = new bool[answer.Length];
-        foreach (var phrase in phrases)
+        Match[][] found = [.. phrases.Select(it => Occurrences(answer, it))];
+        if (found.Length == 0 || found.Any(it => it.Length == 0))
         {
-            var found = Occurrences(answer, phrase);
-            if (found.Length == 0)
-            {
-                return null;
-            }
-
-            Array.ForEach(found, it => Array.Fill(isRemoved, true, it.Index, it.Length));
+            return EvaluationRefusals.NoSuchWords;
         }
 
-        return phrases.IsEmpty ? null : string.Concat(answer.Select((character, index) => isRemoved[index] switch
+        var isRemoved = new bool[answer.Length];
+        foreach (var occurrence in found.SelectMany(it => it))
+        {
+            Array.Fill(isRemoved, true, occurrence.Index, occurrence.Length);
+        }
+
+        return string.Concat(answer.Select((character, index) => isRemoved[index] switch
         {
             false => character.ToString(),
             true when index > 0 && isRemoved[index - 1] => "",

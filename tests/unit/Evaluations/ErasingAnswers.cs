@@ -49,11 +49,15 @@ public class ErasingAnswers
     [InlineData("Åse\nØrn sa 🙂", "åse ørn|Åse", "[…] sa 🙂")]
     [InlineData("Ring +47 912 34 567 (Per)", "+47 912 34 567|Per", "Ring […] ([…])")]
     [InlineData("Det var ikke bra", "ikke", "Det var […] bra")]
-    [InlineData("Jeg var utrygg", "u", null)]
-    [InlineData("Kari var grei", "Kari|Per", null)]
-    [InlineData("Kari var grei", "K.*", null)]
-    [InlineData("[…] var grei", "[…]", null)]
-    [InlineData("Kari, var grei", " ", null)]
-    public void removes_only_whole_words_and_shows_each_gap(string answer, string words, string? expected) =>
-        Assert.Equal(expected, ShortenedAnswer.Of(answer, [.. words.Split('|')]));
+    public void removes_only_whole_words_and_shows_each_gap(string answer, string words, string expected) =>
+        Assert.Equal(expected, ShortenedAnswer.Of(answer, [.. words.Split('|')]).Value);
+
+    [Theory]
+    [InlineData("Jeg var utrygg", "u")]
+    [InlineData("Kari var grei", "Kari|Per")]
+    [InlineData("Kari var grei", "K.*")]
+    [InlineData("[…] var grei", "[…]")]
+    [InlineData("Kari, var grei", " ")]
+    public void refuses_words_that_the_answer_lacks(string answer, string words) =>
+        Assert.Equal("evaluation.no_such_words", ShortenedAnswer.Of(answer, [.. words.Split('|')]).Refusal?.Code);
 }
