@@ -81,17 +81,25 @@ run_long() {
   audit fail
   build_previous_release
   finish_installing
+
+  # Clusters and faults come first: the short runs cover least of them, so a failure is most likely there.
+  run_system clusters 'FullyQualifiedName~Tests.Cluster.'
+  run_system faults 'FullyQualifiedName~Tests.Faults.'
   for project in unit integration; do
     start_tests "$project" "$project" ''
     finish_tests
   done
-
-  # At these sizes, each system test keeps several servers busy. So fewer run at once than xunit.runner.json allows.
-  start_tests system system '' "xUnit.MaxParallelThreads=$(($(nproc) + 1))"
-  finish_tests
+  run_system system 'FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults.'
   run_on 'at Christmas' 2026-12-24T15:00:00Z
   run_on 'while the clocks go back' 2026-10-25T00:58:00Z
   run_on 'a year ahead' "$(date -u -d '+1 year' +%F)T09:00:00Z"
+}
+
+# Runs long system tests: run_system LABEL FILTER
+# Each keeps several servers busy, so fewer run at once than xunit.runner.json allows.
+run_system() {
+  start_tests "$1" system "$2" "xUnit.MaxParallelThreads=$(($(nproc) + 1))"
+  finish_tests
 }
 
 # Runs the integration tests at their usual size, beginning at an instant: run_on LABEL INSTANT
