@@ -217,8 +217,8 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private static partial Regex Online();
 
     /// <summary>All of a part: "Frivillighetens hus, 2. etasje" is another house.</summary>
-    [GeneratedRegex(@"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe)rom\w*(?: \w{1,3})?"
-        + @"|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
+    [GeneratedRegex(@"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe|kurs|felles)rom\w*(?: \w{1,3})?"
+        + @"|salen|stua|stuen|stova|kjøkkenet|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex Room();
 }

@@ -51,6 +51,23 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task loses_no_row_to_a_new_first_line_and_can_be_sent_twice()
+    {
+        const string TwoRows = "Navn;Når;Sted\nKafé;mandag 10-14;Hamar\nKor;tirsdag 18-20;Hamar";
+        var centre = await gateway.Centre();
+        using var writer = await Read(centre, TwoRows);
+        await writer.Press("Les på nytt", ("liste", $"\n{TwoRows}"));
+        var preview = writer.Page;
+
+        await writer.Press("Publiser 2 tilbud");
+        writer.Page = preview;
+        await writer.Press("Publiser 2 tilbud");
+
+        Assert.Contains("Tilbudene er lagret allerede.", writer.Text, StringComparison.Ordinal);
+        Assert.Equal(["Kafé", "Kor"], await Titles(centre));
+    }
+
+    [Fact]
     public async Task reads_a_file_of_excel_and_leaves_rows_out()
     {
         var centre = await gateway.Centre();

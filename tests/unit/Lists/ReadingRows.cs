@@ -44,6 +44,7 @@ public class ReadingRows
     [Theory]
     [InlineData(";;", $"Hamar||{Previews.Address}"), InlineData(";;hamar kommune", $"Hamar||{Previews.Address}")]
     [InlineData("Møterom 2;;", $"Hamar|Møterom 2|{Previews.Address}"), InlineData("Hamar;;", $"Hamar||{Previews.Address}")]
+    [InlineData("Salen;;", $"Hamar|Salen|{Previews.Address}"), InlineData("Kursrommet;;", $"Hamar|Kursrommet|{Previews.Address}")]
     [InlineData(";;Elverum", "Elverum||"), InlineData("Elverum;;", "Elverum||"), InlineData("Møterom 2;;Elverum", "Elverum|Møterom 2|")]
     [InlineData("Biblioteket, 2. etasje;;", "Hamar||Biblioteket, 2. etasje"), InlineData("Biblioteket i Elverum;;", "Elverum||Biblioteket i Elverum")]
     [InlineData("Elverum bibliotek;;", "Elverum||Elverum bibliotek"), InlineData("Storgata 5 Elverum;;", "Elverum||Storgata 5 Elverum")]

@@ -48,6 +48,11 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await Page(it.At.With(error), list);
         }
 
+        if (list.IsStored)
+        {
+            return (await Page(it.At with { Done = it.At.Words.ListIsStored }, list)) with { HasSaved = true };
+        }
+
         if (!list.Rows.Any(row => row.State == ImportedState.Ready))
         {
             return await Page(it.At.With(it.At.Words.NothingToSave), list);

@@ -84,6 +84,8 @@ internal static class ImportWords
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
             "No rows are ready to save. Answer the questions by the rows first."];
+        public string ListIsStored => words[
+            "Tilbudene er lagret allerede.", "Tilboda er alt lagra.", "The offerings are already saved."];
         public string NoListYet => words[
             "Velg en fil, eller lim inn en tabell.",
             "Vel ei fil, eller lim inn ein tabell.",

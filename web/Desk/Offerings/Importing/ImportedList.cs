@@ -15,8 +15,15 @@ public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
     /// <summary>What was not read, and why.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
-    /// <summary>A short digest of the text. Corrections belong to this text only.</summary>
-    public string Digest => Digests.OfInput([Text]);
+    /// <summary>
+    /// A short digest of the text. Corrections belong to this text only. The prefix keeps blank lines at the beginning
+    /// from being trimmed, because they change the numbers of all rows.
+    /// </summary>
+    public string Digest => Digests.OfInput([$"list:{Text}"]);
+
+    /// <summary>True if each row that is not left out is an offering already, as after a form that was sent twice.</summary>
+    public bool IsStored =>
+        Rows.Any(it => it.State == ImportedState.Stored) && Rows.All(it => it.State is ImportedState.Stored or ImportedState.LeftOut);
 
     /// <summary>A digest of each remark that the preview shows, with blanks between them.</summary>
     public string Remarks => string.Join(' ', Rows.SelectMany(DigestsOfRemarks));
