@@ -66,7 +66,8 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         {
             var refusal = it.Button == "lukk" ? (await evaluation.Close(it.Command(), cancellation)).Refusal
                 : (await evaluation.Redact(it.Command(), it.Text("hva"), it.At.Words.ErasedByCentre, cancellation)).Refusal;
-            return refusal is null ? DeskResponse.To(it.Path) : await Page(it.With(refusal), activity, [], cancellation);
+            var done = it.Button == "slett" ? "slettet" : null;
+            return refusal is null ? DeskResponse.To(it.Path, done) : await Page(it.With(refusal), activity, [], cancellation);
         }
 
         var codes = await evaluation.HandOutCodes(it.Command(), Math.Clamp(it.Number("antall") ?? 1, 1, MostSlips), cancellation);

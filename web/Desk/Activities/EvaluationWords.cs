@@ -26,7 +26,9 @@ internal static class EvaluationWords
             "Namn eller ord som skal bort, med komma mellom",
             "Names or words to remove, separated by commas"];
         public string RemovedWordsShow => words[
-            "Svaret viser […] der ordene sto.", "Svaret viser […] der orda stod.", "The answer shows […] where the words were."];
+            "Skriv hver form av et navn, også den med -s. Svaret viser […] der ordene sto.",
+            "Skriv kvar form av eit namn, også den med -s. Svaret viser […] der orda stod.",
+            "Write each form of a name, including the possessive. The answer shows […] where the words were."];
         public string RemoveWordsNow => words["Fjern ordene for godt", "Fjern orda for godt", "Remove the words for good"];
         public string HowWasIt => words["Hvordan var det?", "Korleis var det?", "How was it?"];
         public string TooFewAnswers => words[

@@ -67,9 +67,9 @@ internal sealed class OfferingMessages : IDeskMessages
             "The offering no longer exists."),
         new(
             "offering.ended",
-            "Tilbudet er avsluttet. Lag et nytt.",
-            "Tilbodet er avslutta. Lag eit nytt.",
-            "The offering has ended. Create a new one."),
+            "Tilbudet er avsluttet. Du kan rette tekstene, eller lage et nytt.",
+            "Tilbodet er avslutta. Du kan rette tekstane, eller lage eit nytt.",
+            "The offering has ended. You can correct its texts, or create a new one."),
         new("offering.exists", "Tilbudet er lagret allerede.", "Tilbodet er alt lagra.", "The offering is already saved."),
         new(
             "offering.not_editor",
