@@ -34,12 +34,16 @@ internal static class CalendarSeries
         return new(view, state, series, [.. unwritten.Values.OrderBy(it => it.Starts)], Modified(offering, standIns, today));
     }
 
-    /// <summary>Without a first day, it begins in the week of its last change, so that its first date moves only when its sequence number grows.</summary>
+    /// <summary>
+    /// Without a first day, it begins in the week of its last change, so that its first date moves only when its sequence number grows.
+    /// It never begins later, because an activity can add a date before the offering's first day.
+    /// </summary>
     private static Period PeriodOf(OfferingView offering, DateOnly today)
     {
         var times = offering.Facts.Times;
         var changed = new[] { Oslo.DayOf(offering.Changed), today }.Min();
-        var first = times.Exceptions.Where(it => !it.Times.IsEmpty).Select(it => it.Date).Append(times.From ?? changed.AddDays(-(int)changed.DayOfWeek)).Min();
+        var week = changed.AddDays(-(int)changed.DayOfWeek);
+        var first = times.Exceptions.Where(it => !it.Times.IsEmpty).Select(it => it.Date).Concat([week, times.From ?? week]).Min();
         return new(new[] { first, AgendaSelection.Earliest }.Max(), today.AddDays(DaysAhead));
     }
 

@@ -98,6 +98,18 @@ public class ListingWhatIsOn
         Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.Of(new(extra, Centre), [], Now).Others).Day);
     }
 
+    [Theory, InlineData(1, 30), InlineData(20, 30), InlineData(-30, -1), InlineData(-30, 30)]
+    public void has_an_activity_in_its_offerings_calendar_also_outside_the_period(int firstDay, int lastDay)
+    {
+        var cafe = Cafe.With(it => it with { From = Tuesday.AddDays(firstDay), Until = Tuesday.AddDays(lastDay) });
+        var evening = Course with { Profile = Course.Profile with { Offering = cafe.Id } };
+        AgendaSources sources = new([Centre], [cafe], [evening]);
+
+        var calendar = CalendarSeries.Of(sources.Offerings[0], sources.Activities, Now);
+
+        Assert.Equal(evening.Starts, Assert.Single(calendar.Others).Starts);
+    }
+
     [Fact]
     public void keeps_the_first_date_of_a_calendar_until_its_sequence_grows()
     {
