@@ -82,9 +82,9 @@ run_long() {
   build_previous_release
   finish_installing
 
-  # Clusters and faults come first: the short runs cover least of them, so a failure is most likely there.
-  run_system clusters 'FullyQualifiedName~Tests.Cluster.'
+  # Faults and clusters come first: the short runs cover least of them, so a failure is most likely there.
   run_system faults 'FullyQualifiedName~Tests.Faults.'
+  run_system clusters 'FullyQualifiedName~Tests.Cluster.'
   for project in unit integration; do
     start_tests "$project" "$project" ''
     finish_tests
