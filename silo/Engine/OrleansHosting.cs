@@ -31,6 +31,12 @@ internal static class OrleansHosting
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
 
     /// <summary>
+    /// How long a silo waits for a gateway whose connection has ended; it can take twice as long. Until then it holds back
+    /// all responses to that gateway, also to calls that came through other silos. Orleans' default is a minute.
+    /// </summary>
+    private static readonly TimeSpan GatewayDropTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>
     /// How long a stopping silo tries to record that it stops. If the database is unavailable, the other silos detect its end by missing heartbeats.
     /// </summary>
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
@@ -106,6 +112,7 @@ internal static class OrleansHosting
     {
         silo.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
         silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
+        silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
         silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
         silo.UseAdoNetClustering((OptionsBuilder<AdoNetClusteringSiloOptions> options) => options.Configure<IDatabase>(
             (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));

@@ -65,6 +65,26 @@ public class BreakingConnections
         Trials.Note($"cluster: a gateway's connections to a silo were cut: {load.Rounds.Summary(Trials.Seed, cuts + 1)}; {cluster.Outages}");
     }
 
+    [PostgresFact]
+    public async Task to_a_silo_for_good_has_its_grains_respond_through_the_other()
+    {
+        await using var cluster = await Cluster.Begin(silos: 2);
+        await cluster.StartSilos();
+        var far = cluster.Places[1];
+        await using FaultyWire wire = new(far.Address, far.GatewayPort);
+        await cluster.StartGateway(0, cluster.Places[0], far with { GatewayPort = wire.Port });
+        await using var load = await MixedLoad.On(cluster);
+        await load.Answers(30);
+
+        wire.Hang();
+        wire.Cut();
+        await load.Answers(200);
+
+        Assert.Empty(await load.End());
+        Assert.Equal(0, await cluster.NumberOfDead());
+        Trials.Note($"cluster: a gateway lost its way to a living silo: {load.Rounds.Summary(Trials.Seed, 1)}; {cluster.Outages}");
+    }
+
     /// <summary>Ends when several requests in a row have waited in vain, which takes longer than the silos' probes and transactions may.</summary>
     private static async Task TimeOut(Cluster cluster)
     {
