@@ -165,7 +165,7 @@ measure_selections() {
 }
 measure_files() { on_both files; }
 measure_deep() { on_both long "${updates:-$(scaled 1000000 200)}"; }
-measure_search() { on_both search "${updates:-$(scaled 1000000 100)}" "$root/tests/shared/Search/Corpus/queries.txt"; }
+measure_search() { on_both search "${updates:-$(scaled 1000000 100)}" "$root/tests/shared/Shared/Search/Corpus/queries.txt"; }
 measure_sources() { on_both sources "$(scaled 10000 1)"; }
 measure_webhooks() { on_both webhooks "$(scaled 10000 3)"; }
 

@@ -14,7 +14,7 @@ need_sdk() {
 
 # Lists the source files with their times and sizes.
 sources() {
-  cd "$root" && find api generators grains grains.interfaces silo html lists places web docs deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
+  cd "$root" && find api grains grains.interfaces lib silo web docs deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
     \( -name bin -o -name obj \) -prune -o -type f -printf '%p %T@ %s\n' | LC_ALL=C sort
 }
 

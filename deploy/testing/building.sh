@@ -6,7 +6,8 @@ inputs="$root/artifacts/inputs"
 output=bin/Debug/net10.0
 
 # Each comes after those that it references.
-all_projects=(generators grains.interfaces html places grains silo lists web api clients/dotnet tests/bench tests/shared tests/unit tests/integration tests/system)
+all_projects=(lib/generators grains.interfaces lib/html lib/places lib/formats grains silo lib/offering-lists web api clients/dotnet
+  tests/bench tests/shared tests/unit tests/integration tests/system)
 
 # Prints the projects that one references, also indirectly, in the order of building: references_of tests/unit
 references_of() {
@@ -26,14 +27,13 @@ references_of() {
 list_files() { (cd "$root" && find "$@" \( -name bin -o -name obj \) -prune -o -type f -printf '%p %T@ %s\n' 2>/dev/null | LC_ALL=C sort); }
 
 # Lists what a restore depends on.
-package_inputs() { (cd "$root" && list_files global.json Directory.* tests/Directory.* ./*/*.csproj clients/*/*.csproj tests/*/*.csproj); }
+package_inputs() { (cd "$root" && list_files global.json Directory.* tests/Directory.* ./*/*.csproj clients/*/*.csproj lib/*/*.csproj tests/*/*.csproj); }
 
 # Lists a project's own files, and those that it takes from elsewhere.
 source_inputs() {
   local others=()
   case "$1" in
     api) others=(docs deploy/demo) ;;
-    places) others=(grains/OpenDoors/Places) ;;
     tests/shared) others=(tests/bench/Loading) ;;&
     tests/*) others+=(tests/Directory.Build.props tests/Directory.Build.targets tests/BannedSymbols.txt tests/shared/xunit.runner.json) ;;
   esac
@@ -45,7 +45,7 @@ source_inputs() {
 built_inputs() {
   local project files=("$root/$1"/obj/Debug/*/NetworkBackend.*.dll "$root/$1"/bin/Debug/*/NetworkBackend.*.deps.json)
   for project in $(references_of "$1"); do
-    if [ "$project" = generators ]; then files+=("$root"/generators/bin/Debug/*/NetworkBackend.Generators.dll); fi
+    if [ "$project" = lib/generators ]; then files+=("$root"/lib/generators/bin/Debug/*/NetworkBackend.Generators.dll); fi
     files+=("$root/$project"/obj/Debug/*/ref/*.dll)
   done
   stat -c '%n %.Y %s' "${files[@]}" 2>/dev/null

@@ -7,7 +7,7 @@ using NetworkBackend.Api.Http.Documents;
 namespace NetworkBackend.Api.Webhooks;
 
 /// <summary>
-/// The event in a webhook request about a change (CloudEvents 1.0.2). <c>grains/Webhooks/WebhookMessage.cs</c> writes it, and a test compares the two.
+/// The event in a webhook request about a change (CloudEvents 1.0.2). <c>grains/Delivery/Webhooks/WebhookMessage.cs</c> writes it, and a test compares the two.
 /// </summary>
 /// <param name="Specversion">The version of CloudEvents.</param>
 /// <param name="Id">The same for every attempt, and equal to <c>webhook-id</c>.</param>

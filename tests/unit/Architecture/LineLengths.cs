@@ -12,7 +12,7 @@ public partial class LineLengths
 
     [Fact]
     public void are_within_the_limit() => Assert.Empty(
-        from folder in new[] { "api", "clients/dotnet", "grains", "grains.interfaces", "html", "lists", "places", "silo", "tests", "web" }
+        from folder in new[] { "api", "clients/dotnet", "grains", "grains.interfaces", "lib", "silo", "tests", "web" }
         from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories)
         let path = Path.GetRelativePath(Repository.Root, file)
         where !path.Split(Path.DirectorySeparatorChar).Any(it => it is "bin" or "obj" or "Releases")

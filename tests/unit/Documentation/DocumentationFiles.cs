@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Documentation;
 public partial class DocumentationFiles
 {
     private static readonly string[] sources =
-        ["api", "deploy", "generators", "grains", "grains.interfaces", "html", "lists", "places", "silo", "tests", "web"];
+        ["api", "deploy", "grains", "grains.interfaces", "lib", "silo", "tests", "web"];
     private static readonly Dictionary<string, string> pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Append(Path.Combine(Repository.Root, "README.md")).ToDictionary(it => it, File.ReadAllText);
 
@@ -101,7 +101,7 @@ public partial class DocumentationFiles
     [GeneratedRegex(@"\bdocs/[\w/-]+\.md(#[\w-]+)?")]
     private static partial Regex Reference();
 
-    [GeneratedRegex(@"`(?<path>(api|deploy|generators|grains|grains\.interfaces|html|lists|places|silo|tests|web)/(?!secrets/)[\w./-]*)`")]
+    [GeneratedRegex(@"`(?<path>(api|deploy|grains|grains\.interfaces|lib|silo|tests|web)/(?!secrets/)[\w./-]*)`")]
     private static partial Regex SourcePath();
 
     [GeneratedRegex(@"(?<=`|run\.sh .*)--[a-z][a-z-]+|NETWORK_(?!TEST_)[A-Z_]+[A-Z]")]

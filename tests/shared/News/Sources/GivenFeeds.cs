@@ -17,7 +17,7 @@ internal static class GivenFeeds
 
     /// <summary>What FetchRSS wrote about a centre.</summary>
     public static byte[] FetchRss(string name) =>
-        File.ReadAllBytes(Path.Combine(Repository.Root, "tests", "shared", "Sources", "Data", $"fetchrss-{name}.xml"));
+        File.ReadAllBytes(Path.Combine(Repository.Root, "tests", "shared", "News", "Sources", "Data", $"fetchrss-{name}.xml"));
 
     public static string Rss(string items, string channel = "<title>Nytt</title><link>https://example.org/</link>") =>
         $"<?xml version=\"1.0\"?><rss version=\"2.0\"><channel>{channel}{items}</channel></rss>";

@@ -22,5 +22,5 @@ internal static class Corpus
         [.. Lines(file).Select(it => it.Split(' ')).Select(it => (it[0], it[1..]))];
 
     private static IEnumerable<string> Lines(string file) =>
-        File.ReadLines(Path.Combine(Repository.Root, "tests", "shared", "Search", "Corpus", file)).Where(it => it.Length > 0 && it[0] != '#');
+        File.ReadLines(Path.Combine(Repository.Root, "tests", "shared", "Shared", "Search", "Corpus", file)).Where(it => it.Length > 0 && it[0] != '#');
 }

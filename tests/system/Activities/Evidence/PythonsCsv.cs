@@ -23,7 +23,7 @@ internal static class PythonsCsv
             var path = Path.Combine(folder, "file.csv");
             await File.WriteAllBytesAsync(path, file);
             ProcessStartInfo start = new(
-                Python, [Path.Combine(Repository.Root, "tests", "system", "Evidence", "read_csv.py"), path]) { RedirectStandardOutput = true };
+                Python, [Path.Combine(Repository.Root, "tests", "system", "Activities", "Evidence", "read_csv.py"), path]) { RedirectStandardOutput = true };
             using var process = Process.Start(start)!;
             using CancellationTokenSource enough = new(patience);
             var said = await process.StandardOutput.ReadToEndAsync(enough.Token);

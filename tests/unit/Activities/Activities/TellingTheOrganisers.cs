@@ -46,7 +46,7 @@ public partial class TellingTheOrganisers
     [Fact]
     public void has_a_row_for_everything_that_is_told()
     {
-        var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Activities", "ActivityNotices.cs"));
+        var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Activities", "Activities", "ActivityNotices.cs"));
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(6, types.Length);
         Assert.Equal(types.Order(), rows.Select(it => it.Tells.Split(':')[0]).Where(it => it != "").Distinct().Order());

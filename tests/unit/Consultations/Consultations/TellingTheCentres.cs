@@ -83,7 +83,7 @@ public partial class TellingTheCentres
     [Fact]
     public void has_a_row_for_everything_that_is_told()
     {
-        var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Consultations", "Notices.cs"));
+        var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Consultations", "Consultations", "Notices.cs"));
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(13, types.Length);
         Assert.Equal(types.Order(), rows.SelectMany(it => it.Tells.Split("; ")).Select(it => it.Split(':')[0]).Where(it => it != "").Distinct().Order());

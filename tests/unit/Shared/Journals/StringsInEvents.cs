@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Journals;
 /// <summary>A string in an event stays forever, unless its aggregate names it in <c>Texts</c>. So each one that stays is listed on purpose.</summary>
 public class StringsInEvents
 {
-    private const string Listed = "tests/unit/Journals/strings-that-stay.txt";
+    private const string Listed = "tests/unit/Shared/Journals/strings-that-stay.txt";
 
     [Fact]
     public void can_be_erased_or_are_listed_as_staying()

@@ -20,7 +20,7 @@ internal static class OtherFeedReaders
     /// <summary>What feedparser makes of an address: whether it stumbled, the feed, and its entries.</summary>
     public static async Task<JsonElement> Feedparser(string address) =>
         JsonSerializer.Deserialize<JsonElement>(
-            await Run(Path.GetTempPath(), Python, Path.Combine(Repository.Root, "tests", "system", "Feeds", "Syndication", "read_feed.py"), address));
+            await Run(Path.GetTempPath(), Python, Path.Combine(Repository.Root, "tests", "system", "News", "Feeds", "Syndication", "read_feed.py"), address));
 
     /// <summary>Somebody who reads with newsboat, and keeps what was read.</summary>
     public sealed class NewsboatUser : IDisposable
