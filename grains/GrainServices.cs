@@ -1,8 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Agendas;
 using NetworkBackend.Changes;
 using NetworkBackend.Generators;
 using NetworkBackend.Monitoring;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
@@ -22,6 +24,7 @@ internal static partial class GrainServices
         services.AddOptions<SiloOptions>().PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
+        services.AddSingleton<IHouseSource>(it => it.GetRequiredService<AgendaSourcesCopy>());
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
         AddSingletons(services);

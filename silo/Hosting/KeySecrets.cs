@@ -7,6 +7,7 @@ using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Silo.Storage.Secrets;
+using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Hosting;
@@ -15,7 +16,8 @@ namespace NetworkBackend.Silo.Hosting;
 /// Derives API keys and other secrets from a master secret in a file outside of the database. Neither the database nor the journal key is enough to compute
 /// them.
 /// </summary>
-internal sealed class KeySecrets(SiloSettings settings, IDatabase database) : IKeySecrets, IFindingsKey, IRegistrationsKey, ISealingKey, IWebhookSecrets
+internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
+    : IKeySecrets, IErasuresKey, IFindingsKey, IRegistrationsKey, ISealingKey, IWebhookSecrets
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz234567";
 
@@ -32,6 +34,9 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database) : IK
     public byte[] Bytes => HMACSHA256.HashData(Secret, "findings of personal data"u8);
 
     public byte[] OfRegistrations => HMACSHA256.HashData(Secret, "whose registrations are"u8);
+
+    /// <summary>Stored digests were made with the key of registrations.</summary>
+    public byte[] OfErasures => OfRegistrations;
 
     public byte[] OfSecrets => HMACSHA256.HashData(Secret, "secrets shared with others"u8);
 

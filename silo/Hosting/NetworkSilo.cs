@@ -11,6 +11,7 @@ using NetworkBackend.Silo.Engine;
 using NetworkBackend.Silo.Mail;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.WordPress;
+using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Hosting;
@@ -104,6 +105,7 @@ public static class NetworkSilo
         builder.Services.AddNetworkStorage(settings.Storage).AddNetworkGrains();
         builder.Services.AddSingleton<KeySecrets>()
             .AddSingleton<IKeySecrets>(it => it.GetRequiredService<KeySecrets>()).AddSingleton<IFindingsKey>(it => it.GetRequiredService<KeySecrets>())
+            .AddSingleton<IErasuresKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IRegistrationsKey>(it => it.GetRequiredService<KeySecrets>()).AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));

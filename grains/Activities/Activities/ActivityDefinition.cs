@@ -110,7 +110,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         .. AttendanceRows.Of(happened),
         .. ActivityNotices.Of(happened),
         .. Change(happened),
-        .. PictureUses.Rows(happened),
+        .. PictureUses.Rows(Name, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
         .. SearchDocument.Rows($"activity/a:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
         .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
     ];
@@ -158,4 +158,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         };
         return type is null || !it.After.IsListed ? [] : [PublicChanges.Of(type, "activity", it.Id, it.After.Revision, it.At)];
     }
+
+    private static (PictureId?, PictureAudience) PictureOf(Activity activity) =>
+        (activity.Facts?.Profile.Picture, activity.IsPublic ? PictureAudience.Everybody : PictureAudience.Staff);
 }

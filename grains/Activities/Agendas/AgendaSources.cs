@@ -12,7 +12,6 @@ namespace NetworkBackend.Agendas;
 internal sealed class AgendaSources
 {
     private readonly Lazy<FrozenDictionary<string, ActivityId>> announced;
-    private Street? street;
 
     /// <param name="houses">The centres that are not closed for good.</param>
     /// <param name="offerings">The published offerings that everybody may see.</param>
@@ -20,7 +19,7 @@ internal sealed class AgendaSources
     /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
     public AgendaSources(IEnumerable<House> houses, IEnumerable<OfferingView> offerings, IEnumerable<ActivityView> activities, AgendaSources? earlier = null)
     {
-        Houses = houses.ToFrozenDictionary(it => it.Id);
+        Directory = new(houses);
         var (knownOfferings, knownActivities) = (earlier?.Offerings.ToDictionary(it => it.View.Id), earlier?.Activities.ToDictionary(it => it.View.Id));
         bool IsSame(OrganisationId centre) => ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
         Offerings =
@@ -41,7 +40,9 @@ internal sealed class AgendaSources
         announced = new(() => Activities.ToFrozenDictionary(it => ActivityAnnouncement.IdFor(it.View.Id).Value, it => it.View.Id, StringComparer.Ordinal));
     }
 
-    public FrozenDictionary<OrganisationId, House> Houses { get; }
+    public HouseDirectory Directory { get; }
+
+    public FrozenDictionary<OrganisationId, House> Houses => Directory.Houses;
 
     public ImmutableArray<PlacedOffering> Offerings { get; }
 
@@ -63,10 +64,6 @@ internal sealed class AgendaSources
     /// <summary>The activities that give seats to dates of an offering.</summary>
     public IEnumerable<PlacedActivity> StandingInFor(OfferingView offering) =>
         ActivitiesOf[offering.Owner].Where(it => it.IsStandIn && it.Offering!.Id == offering.Id);
-
-    /// <summary>All doors at a moment. They are computed again only when one of them has opened or closed.</summary>
-    public Street StreetAt(DateTimeOffset now) =>
-        street is { } known && known.IsRightAt(now) ? known : street = new(Houses.Values.OrderBy(it => it.Id.Value, StringComparer.Ordinal), now);
 
     /// <summary>The activity that an update announces; null for other updates.</summary>
     public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;

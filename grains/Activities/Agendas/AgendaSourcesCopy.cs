@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Agendas;
@@ -7,7 +8,7 @@ namespace NetworkBackend.Agendas;
 /// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
 /// copy includes everything that was acknowledged (ADR 45). Thread-safe: of callers that meet, one renews the copy, and the others use its result.
 /// </summary>
-internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : ISingleton, IDisposable
+internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : IHouseSource, ISingleton, IDisposable
 {
     /// <summary>After more changes than these, everything is read again.</summary>
     private const int MostChanges = 500;
@@ -43,6 +44,8 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             }
         }
     }
+
+    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) => (await Current(cancellation)).Directory;
 
     public void Dispose() => renewing.Dispose();
 

@@ -90,7 +90,7 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
     [
         .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
             .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
-            .Where(activity => criteria.All(it => it.IsMetBy(activity)))
+            .Where(activity => criteria.All(it => Meets(activity, it)))
             .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
             .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))
@@ -158,4 +158,8 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
         .. offerings.Where(it => it.View.Facts.Times.Times.IsEmpty).OrderBy(it => it.OnMap is null)
             .ThenBy(it => place is null ? 0 : it.OnMap?.DistanceTo(place.Place)).ThenBy(it => it.View.Id.Value, StringComparer.Ordinal).Select(it => it.View),
     ];
+
+    /// <summary>An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.</summary>
+    private static bool Meets(PlacedActivity activity, Criterion criterion) =>
+        (activity.Offering is { } offering && criterion.IsMetBy(offering)) || criterion.IsMetBy(activity.View, activity.Centres);
 }

@@ -150,8 +150,6 @@ internal static class ConsultationRefusals
         "The text is a current one. Write a new version first, and then erase the earlier one. After the end of the response, name its `version` to erase it.");
     public static Refusal FileRedacted { get; } = new(
         RefusalKind.Gone, "submission.file_redacted", "The submitted file was erased. The exports have what remains of the response.");
-    public static Refusal NoticesOfOthers { get; } = new(
-        RefusalKind.Forbidden, "notice.not_your_centre", "Only the centre's own staff can read its notifications. Use a key of that centre.");
     public static Refusal BackdatingNotAllowed { get; } = new(
         RefusalKind.Forbidden, "consultation.backdating_not_allowed", "Only operators can import earlier events. Leave `at` out.");
     public static Refusal NotYet { get; } = new(RefusalKind.Invalid, "consultation.not_yet", "`at` is for earlier events, and this time is in the future.");

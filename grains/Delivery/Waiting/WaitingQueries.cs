@@ -3,6 +3,7 @@ using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
+using NetworkBackend.Centres;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -41,7 +42,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
     {
         if (!by.MayReadFor(centre))
         {
-            return ConsultationRefusals.NoticesOfOthers;
+            return CentreRefusals.NoticesOfOthers;
         }
 
         Caller staff = new(null, centre, Role.Reader, [], null);

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Files;
 
@@ -14,13 +12,7 @@ internal static class FileUses
 {
     public const string Table = "file_use";
 
-    public static ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> it) => !it.After.HadFiles ? [] : Rows(
-        "update", it.Id, (it.Before.Said.AllFiles, AudienceOf(it.Before)), (it.After.Said.AllFiles, AudienceOf(it.After)), areEarlierPublic: true);
-
-    public static ImmutableArray<Statement> Rows(AppliedEvent<EditablePage, PageEvent> it) => Rows(
-        "page", it.Id, (it.Before.Files, PictureAudience.Everybody), (it.After.Files, PictureAudience.Everybody), areEarlierPublic: false);
-
-    private static ImmutableArray<Statement> Rows(
+    public static ImmutableArray<Statement> Rows(
         string kind, string id, (ImmutableArray<FileId> Files, PictureAudience Audience) before, (ImmutableArray<FileId> Files, PictureAudience Audience) after,
         bool areEarlierPublic) => before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience ? [] :
         [
@@ -34,11 +26,4 @@ internal static class FileUses
                 ON CONFLICT (file, kind, id) DO UPDATE SET audience = excluded.audience, shown = excluded.shown
                 """)),
         ];
-
-    private static PictureAudience AudienceOf(Update of) => of switch
-    {
-        { State: UpdateState.Published, IsForMembers: true } => PictureAudience.Members,
-        { State: UpdateState.Published } => PictureAudience.Everybody,
-        _ => PictureAudience.Staff,
-    };
 }

@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
-using NetworkBackend.Activities;
-using NetworkBackend.Centres;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pictures;
 
@@ -23,15 +20,6 @@ internal static class PictureUses
 
     /// <summary>More uses than these are not looked at, so that one request costs little.</summary>
     private const int Most = 20;
-
-    public static ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> it) =>
-        Rows("update", it.Id, (it.Before.Said.Picture, AudienceOf(it.Before)), (it.After.Said.Picture, AudienceOf(it.After)));
-
-    public static ImmutableArray<Statement> Rows(AppliedEvent<Activity, ActivityEvent> it) =>
-        Rows("activity", it.Id, (it.Before.Facts?.Profile.Picture, AudienceOf(it.Before)), (it.After.Facts?.Profile.Picture, AudienceOf(it.After)));
-
-    public static ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> it) =>
-        Rows("centre", it.Id, (it.Before.Profile?.Picture, PictureAudience.Everybody), (it.After.Profile?.Picture, PictureAudience.Everybody));
 
     /// <summary>What shows a picture, that with the widest audience first.</summary>
     public static Task<ImmutableArray<PictureUse>> Of(IReadModel readModel, PictureId picture, CancellationToken cancellation) => readModel.Query(
@@ -58,16 +46,7 @@ internal static class PictureUses
         ]);
     }
 
-    private static PictureAudience AudienceOf(Update of) => of switch
-    {
-        { State: UpdateState.Published, IsForMembers: true } => PictureAudience.Members,
-        { State: UpdateState.Published } => PictureAudience.Everybody,
-        _ => PictureAudience.Staff,
-    };
-
-    private static PictureAudience AudienceOf(Activity of) => of.IsPublic ? PictureAudience.Everybody : PictureAudience.Staff;
-
-    private static ImmutableArray<Statement> Rows(
+    public static ImmutableArray<Statement> Rows(
         string kind, string id, (PictureId? Picture, PictureAudience Audience) before, (PictureId? Picture, PictureAudience Audience) after)
     {
         // An empty id means none, too.

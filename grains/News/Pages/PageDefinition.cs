@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
+using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
@@ -43,9 +44,16 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             VALUES ({it.Id}, {i}, {text.Language}, {text.Hash}, {it.Version}, {it.After.Changed}, {it.After.Centre?.Value}, {(it.After.Files.IsEmpty ? null : JournalJson.Write(it.After.Files))})
             """)),
         PublicChanges.Of(it.Change is PageRemoved ? "page.removed" : "page.written", "page", it.Id, it.Version, it.At, it.Change is PageRemoved),
-        .. FileUses.Rows(it),
+        .. FileRows(it),
         .. SearchDocument.Rows($"page/g:{it.Id}", it.Id, Sheet(it.Before), Sheet(it.After)),
     ];
+
+    public static ImmutableArray<Statement> FileRows(AppliedEvent<EditablePage, PageEvent> applied)
+    {
+        var before = (applied.Before.Files, PictureAudience.Everybody);
+        var after = (applied.After.Files, PictureAudience.Everybody);
+        return FileUses.Rows("page", applied.Id, before, after, areEarlierPublic: false);
+    }
 
     private static SearchDocument? Sheet(EditablePage of) => of.Texts.IsEmpty ? null : new()
     {

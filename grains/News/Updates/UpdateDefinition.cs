@@ -85,8 +85,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         .. happened.Before.Said.Equals(happened.After.Said) ? [] : Variants(happened),
         .. UpdateLabels.Rows(happened),
         .. Change(happened),
-        .. PictureUses.Rows(happened),
-        .. FileUses.Rows(happened),
+        .. UpdateMedia.PictureRows(happened),
+        .. UpdateMedia.FileRows(happened),
         .. SearchDocument.Rows($"update/u:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
         .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
     ];

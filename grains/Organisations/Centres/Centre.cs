@@ -155,6 +155,8 @@ internal static class CentreRefusals
         "People would come to this centre in vain. First cancel its coming activities and end its offerings, then close it.");
     public static Refusal HasSources { get; } = new(
         RefusalKind.Conflict, "centre.has_sources", "News is still imported for this centre. First stop or remove its sources, then close it.");
+    public static Refusal NoticesOfOthers { get; } = new(
+        RefusalKind.Forbidden, "notice.not_your_centre", "Only the centre's own staff can read its notifications. Use a key of that centre.");
     public static Refusal Closed { get; } = new(
         RefusalKind.Conflict, "centre.closed", "This centre is closed, so it can begin nothing new. Choose another one, or ask an operator to open it again.");
 }
@@ -215,7 +217,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
             """),
         .. it.Change is CentreRedacted ? ImmutableArray<Statement>.Empty
             : [PublicChanges.Of(it.Change is CentreCreated ? "centre.created" : "centre.changed", "centre", it.Id, it.Version, it.At)],
-        .. PictureUses.Rows(it),
+        .. PictureUses.Rows(Name, it.Id, PictureOf(it.Before), PictureOf(it.After)),
         .. SearchDocument.Rows($"centre/o:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];
 
@@ -225,4 +227,6 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
         Texts = [new(null, null, profile.Name, string.Join(" · ", CentreProfileFields.All.Searched(profile, CentreProfileFields.Name)))],
         Centres = [new(id)],
     };
+
+    private static (PictureId?, PictureAudience) PictureOf(Centre centre) => (centre.Profile?.Picture, PictureAudience.Everybody);
 }

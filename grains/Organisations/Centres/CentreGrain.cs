@@ -37,8 +37,12 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
 
         // The outbox tells the hours only what has changed in the profile, which may have had the right number already.
         // A repeated command takes this step too, because the first one may have ended before it.
-        return saved.Succeeded && forHours != ContactChange.None
-            ? await GrainFactory.Hours(Id).SettleContact(command.Step("hours"), forHours, CancellationToken.None) : saved;
+        if (saved.Succeeded && forHours != ContactChange.None)
+        {
+            await GrainFactory.Hours(Id).FollowContact(forHours.MadeIn(saved.Value.Version), CancellationToken.None);
+        }
+
+        return saved;
     }
 
     public async Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation)
@@ -147,7 +151,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
 
     public async Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
         Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation) =>
-        by.MayReadFor(centre) ? await Notices(centre, after, limit, cancellation) : ConsultationRefusals.NoticesOfOthers;
+        by.MayReadFor(centre) ? await Notices(centre, after, limit, cancellation) : CentreRefusals.NoticesOfOthers;
 
     /// <summary>Merges one page from each of the four tables of notifications.</summary>
     private Task<ImmutableArray<CentreNotice>> Notices(OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation) =>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Calendars;
@@ -9,7 +8,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.OpenDoors;
 
 [GrainType("door-queries"), StatelessWorker, Reentrant]
-internal sealed class DoorQueries(IReadModel readModel, AgendaSourcesCopy copy) : Grain, IDoorQueries
+internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Grain, IDoorQueries
 {
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) => (await StreetAt(now, cancellation)).Doors;
 

@@ -70,8 +70,12 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         return centre;
     }
 
-    public Task FollowContact(ContactChanged changed, CancellationToken cancellation) =>
-        Record(new(Caller.System, $"hours:{Id}:follow@{changed.CentreVersion}", ""), it => it.Follow(changed), AppendExtras.Silent, cancellation);
+    public Task FollowContact(ContactChanged changed, CancellationToken cancellation)
+    {
+        // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
+        var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
+        return Record(new(Caller.System, id, ""), it => it.Follow(changed), AppendExtras.Silent, cancellation);
+    }
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using NetworkBackend.Agendas;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
@@ -8,7 +7,7 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Selections;
 
 /// <summary>Turns a selection into criteria. Regions and places become the centres that are there now.</summary>
-internal sealed class Selector(AgendaSourcesCopy copy, IReadModel readModel) : ISingleton
+internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingleton
 {
     public async Task<ImmutableArray<Criterion>> Criteria(Selection selection, CancellationToken cancellation) =>
         [.. Criterion.NamedBy(selection), .. await Located(selection, cancellation)];

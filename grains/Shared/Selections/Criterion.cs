@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using NetworkBackend.Agendas;
+using NetworkBackend.Activities;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Journals;
 
@@ -44,14 +45,15 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
         _ => false,
     };
 
-    /// <summary>An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.</summary>
-    public bool IsMetBy(PlacedActivity activity) => (activity.Offering is { } offering && IsMetBy(offering)) || Kind switch
+    /// <param name="activity">The activity.</param>
+    /// <param name="centres">The centres that organise it.</param>
+    public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) => Kind switch
     {
-        Centre => activity.Centres.Any(it => Values.Contains(it.Value)),
-        Network => activity.View.Profile.Network is { } network && Values.Contains(network.Value),
-        Topic => activity.View.Profile.Topics.Any(Values.Contains),
-        Tag => HasAny(activity.View.Profile.Tags),
-        OfKind => Values.Contains(SelectionRules.NameOf(activity.View.Profile.Kind)),
+        Centre => centres.Any(it => Values.Contains(it.Value)),
+        Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
+        Topic => activity.Profile.Topics.Any(Values.Contains),
+        Tag => HasAny(activity.Profile.Tags),
+        OfKind => Values.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
         _ => false,
     };
 

@@ -2,16 +2,22 @@ using System.Collections.Immutable;
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using System.Text;
-using NetworkBackend.Activities;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.UnsavedTexts;
+
+/// <summary>The secret key of the digests of erased words.</summary>
+internal interface IErasuresKey
+{
+    /// <summary>At least 256 bits. The same on every silo, and after every restart.</summary>
+    byte[] OfErasures { get; }
+}
 
 /// <summary>
 /// Keeps a page that was open during an erasure from storing the erased words again. It recognises the page and the words by
 /// digests with a key that is not in the database (docs/adr/0054).
 /// </summary>
-internal sealed class RecentErasures(IReadModel readModel, IRegistrationsKey secret, TimeProvider clock) : ISingleton
+internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, TimeProvider clock) : ISingleton
 {
     private const int DigestBytes = 6;
 
@@ -96,7 +102,7 @@ internal sealed class RecentErasures(IReadModel readModel, IRegistrationsKey sec
     /// <summary>Each stream has its own key, so that a name cannot be followed from one item to another.</summary>
     private Func<string, string> DigestFor(string stream)
     {
-        var key = HMACSHA256.HashData(secret.OfRegistrations, Encoding.UTF8.GetBytes($"erased words\n{stream}"));
+        var key = HMACSHA256.HashData(secret.OfErasures, Encoding.UTF8.GetBytes($"erased words\n{stream}"));
         return it => Convert.ToHexStringLower(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(it)), 0, DigestBytes);
     }
 

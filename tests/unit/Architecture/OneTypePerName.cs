@@ -11,7 +11,8 @@ public class OneTypePerName
     private static readonly IReadOnlyList<Type[]> repeated =
     [
         .. new[] { typeof(StartOptions), typeof(GrainAccess), typeof(IAggregateDefinition<,>), typeof(HtmlSanitizer), typeof(NetworkSilo),
-                typeof(NetworkBackend.Web.Site), typeof(NetworkBackend.Lists.Rows.ImportedRow), typeof(NetworkBackend.Places.Place) }
+                typeof(NetworkBackend.Web.Site), typeof(NetworkBackend.Lists.Rows.ImportedRow), typeof(NetworkBackend.Places.Place),
+                typeof(NetworkBackend.Shared.Texts.Difference) }
             .SelectMany(it => it.Assembly.GetTypes())
             .Where(it => !it.IsNested && !it.Name.Contains('<') && it.Namespace?.StartsWith("NetworkBackend", StringComparison.Ordinal) == true)
             .GroupBy(it => it.Name.Split('`')[0], StringComparer.Ordinal)

@@ -2,7 +2,6 @@ using System.Reflection;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Architecture;
 
@@ -50,10 +49,24 @@ public class WhatKnowsWhat
         [contracts.GetName().Name],
         References(typeof(NetworkBackend.Places.Place).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
 
+    [Theory]
+    [InlineData(typeof(NetworkBackend.Shared.Texts.Difference))]
+    [InlineData(typeof(NetworkBackend.Html.HtmlSanitizer))]
+    [InlineData(typeof(NetworkBackend.Lists.Rows.ImportedRow))]
+    [InlineData(typeof(NetworkBackend.Places.Place))]
+    public void a_library_calls_no_grain_database_or_network(Type member)
+    {
+        string[] forbidden = [Grains, Silo, Api, "System.Data.Common", "System.Net.Http", "System.Net.Sockets", "System.Net.NameResolution"];
+        var mentioned = member.Assembly.GetTypes().SelectMany(Mentions.Of);
+
+        Assert.Empty(References(member.Assembly).Intersect(forbidden));
+        Assert.DoesNotContain(mentioned, it => it == typeof(IGrainFactory) || it.IsAssignableTo(typeof(IAddressable)));
+    }
+
     [Fact]
     public void the_silo_does_not_know_the_gateway() => Assert.DoesNotContain(Api, References(silo));
 
-    /// <summary>Every other folder of grains/ is a concept.</summary>
+    /// <summary>Every other namespace of the grains is a concept.</summary>
     [Fact]
     public void shared_services_know_no_concept()
     {
@@ -95,41 +108,6 @@ public class WhatKnowsWhat
         Assert.DoesNotContain(Silo, Mentions.Assemblies(typeof(Nowhere)));
         Assert.Contains(api.GetTypes(), it => IsComposition(it) && Mentions.Assemblies(it).Contains(Silo));
         Assert.Contains(Grains, References(silo));
-    }
-
-    [Fact]
-    public void a_concept_has_a_folder_of_its_name_everywhere()
-    {
-        var concepts = Concepts.All
-            .Select(it => it.Namespace!["NetworkBackend.".Length..]).Distinct().ToList();
-
-        Assert.Contains("Updates", concepts);
-        Assert.Empty(
-            from concept in concepts
-            from place in new[] { "grains.interfaces", "grains", "api", "tests/unit", "tests/integration", "tests/system" }.GroupBy(it => it.Split('/')[0])
-            where !place.Any(it => Directory.Exists(Path.Combine(Repository.Root, it, concept)))
-                && (place.Key, concept) != ("api", "Requests") // has pages at the desk, and no operation
-            select $"{place.Key}/{concept}");
-    }
-
-    [Fact]
-    public void a_file_is_in_the_folder_of_its_namespace()
-    {
-        var wrong =
-            from place in new[] { ("grains.interfaces", "NetworkBackend"), ("html", "NetworkBackend.Html"), ("web", "NetworkBackend.Web"),
-                ("grains", "NetworkBackend"), ("silo", Silo), ("api", Api), ("tests/shared", Tests), ("tests/unit", Tests), ("tests/integration", Tests),
-                ("tests/system", Tests), ("lists", "NetworkBackend.Lists"), ("places", "NetworkBackend.Places") }
-            let root = Path.Combine(Repository.Root, place.Item1)
-            from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
-            let path = Path.GetRelativePath(root, file)
-            where !path.StartsWith("bin", StringComparison.Ordinal) && !path.StartsWith("obj", StringComparison.Ordinal)
-            let declared = File.ReadLines(file).FirstOrDefault(it => it.StartsWith("namespace ", StringComparison.Ordinal))
-            where declared is not null
-            let expected = Path.GetDirectoryName(path) is { Length: > 0 } folder ? $"{place.Item2}.{folder.Replace('/', '.')}" : place.Item2
-            where declared != $"namespace {expected};"
-            select $"{place.Item1}/{path}: {declared}";
-
-        Assert.Empty(wrong);
     }
 
     private static bool IsComposition(Type type) => type.Namespace is null || type.Namespace.StartsWith($"{Api}.Start", StringComparison.Ordinal);

@@ -13,9 +13,9 @@ internal static partial class Declared
     public static IReadOnlyDictionary<string, Explanation> Errors { get; } = All().ToDictionary(it => it.Code, it => it.Meaning);
 
     private static IEnumerable<(string Code, Explanation Meaning)> All() =>
-        from folder in new[] { "api", "grains", "grains.interfaces", "silo" }
+        from folder in new[] { "api", "grains", "grains.interfaces", "lib/formats", "silo" }
         from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories)
-        where !Path.GetRelativePath(Repository.Root, file).Split('/').Intersect(["bin", "obj"]).Any()
+        where !Path.GetRelativePath(Repository.Root, file).Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"]).Any()
         from Match match in Error().Matches(File.ReadAllText(file))
         select (match.Groups["code"].Value, new Explanation(Status(match), Text(match)));
 

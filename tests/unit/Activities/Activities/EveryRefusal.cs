@@ -38,7 +38,7 @@ public class EveryRefusal
     [Fact]
     public void and_every_cause_of_a_seat_is_given_by_somebody()
     {
-        var code = Directory.EnumerateFiles(Path.Combine(Repository.Root, "grains", "Activities", "Activities"), "*.cs", SearchOption.AllDirectories).Select(File.ReadAllText)
+        var code = Directory.EnumerateFiles(Path.Combine(Repository.Root, "grains", "Activities"), "*.cs", SearchOption.AllDirectories).Select(File.ReadAllText)
             .ToArray();
         Assert.All(Enum.GetNames<SeatCause>(), name => Assert.Contains(code, text => text.Contains($"SeatCause.{name}", StringComparison.Ordinal)));
     }

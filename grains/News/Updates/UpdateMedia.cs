@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using NetworkBackend.Files;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The rows that say which pictures and files an update shows, and to whom.</summary>
+internal static class UpdateMedia
+{
+    public static ImmutableArray<Statement> PictureRows(AppliedEvent<Update, UpdateEvent> applied)
+    {
+        var before = (applied.Before.Said.Picture, AudienceOf(applied.Before));
+        var after = (applied.After.Said.Picture, AudienceOf(applied.After));
+        return PictureUses.Rows("update", applied.Id, before, after);
+    }
+
+    public static ImmutableArray<Statement> FileRows(AppliedEvent<Update, UpdateEvent> applied)
+    {
+        if (!applied.After.HadFiles)
+        {
+            return [];
+        }
+
+        var before = (applied.Before.Said.AllFiles, AudienceOf(applied.Before));
+        var after = (applied.After.Said.AllFiles, AudienceOf(applied.After));
+        return FileUses.Rows("update", applied.Id, before, after, areEarlierPublic: true);
+    }
+
+    private static PictureAudience AudienceOf(Update update) => update switch
+    {
+        { State: UpdateState.Published, IsForMembers: true } => PictureAudience.Members,
+        { State: UpdateState.Published } => PictureAudience.Everybody,
+        _ => PictureAudience.Staff,
+    };
+}

@@ -1,0 +1,82 @@
+using NetworkBackend.Tests.Start;
+
+namespace NetworkBackend.Tests.Architecture;
+
+public class FolderLayout
+{
+    private static readonly string[] testProjects = ["tests/unit", "tests/integration", "tests/system"];
+
+    [Theory]
+    [InlineData("grains")]
+    [InlineData("grains.interfaces")]
+    [InlineData("api", "Desk", "Http", "Site", "Start")]
+    public void has_every_concept_in_an_area(string project, params string[] hosting)
+    {
+        var folders = Repository.SourceFiles(project).Where(it => it.Contains('/')).Select(it => it.Split('/')[0]);
+
+        Assert.Empty(folders.Except(Areas.All).Except(hosting));
+    }
+
+    [Fact]
+    public void has_a_concept_in_the_same_area_of_every_project()
+    {
+        var concepts = Concepts.All.Select(it => it.Namespace!["NetworkBackend.".Length..]).Distinct().ToList();
+
+        Assert.Contains("Updates", concepts);
+        Assert.All(concepts, concept =>
+        {
+            var area = Assert.Single(AreasOf("grains", concept));
+            Assert.Equal([area], AreasOf("grains.interfaces", concept));
+            Assert.Equal([area], testProjects.SelectMany(it => AreasOf(it, concept)).Distinct());
+
+            // Requests have pages at the desk, and no operation.
+            Assert.Equal(concept == "Requests" ? [] : [area], AreasOf("api", concept));
+        });
+    }
+
+    [Theory]
+    [InlineData("grains", "NetworkBackend")]
+    [InlineData("grains.interfaces", "NetworkBackend")]
+    [InlineData("api", "NetworkBackend.Api")]
+    [InlineData("tests/shared", "NetworkBackend.Tests")]
+    [InlineData("tests/unit", "NetworkBackend.Tests")]
+    [InlineData("tests/integration", "NetworkBackend.Tests")]
+    [InlineData("tests/system", "NetworkBackend.Tests")]
+    public void gives_the_namespace_without_the_area(string project, string root) => Assert.Empty(
+        from file in Declarations(project)
+        let inArea = Areas.All.Contains(file.Folders.FirstOrDefault())
+        where file.Namespace != NamespaceOf(root, file.Folders.Skip(inArea ? 1 : 0))
+        let isSharedService = project == "grains" && file.Folders is ["Shared", ..]
+        where !isSharedService || file.Namespace != NamespaceOf(root, file.Folders)
+        select file.Path);
+
+    [Theory]
+    [InlineData("silo", "NetworkBackend.Silo")]
+    [InlineData("web", "NetworkBackend.Web")]
+    [InlineData("lib/html", "NetworkBackend.Html")]
+    [InlineData("lib/offering-lists", "NetworkBackend.Lists")]
+    [InlineData("lib/places", "NetworkBackend.Places")]
+    [InlineData("lib/formats/Diff", "NetworkBackend.Shared.Texts")]
+    [InlineData("lib/formats/DocumentWriters", "NetworkBackend.Shared.Exports")]
+    [InlineData("lib/formats/FeedParsing", "NetworkBackend.Sources")]
+    [InlineData("lib/formats/OsloTime", "NetworkBackend.Shared.Calendars")]
+    [InlineData("lib/formats/PdfAndOfficeText", "NetworkBackend.Api.Files.Reading")]
+    [InlineData("lib/formats/PersonalDataDetector", "NetworkBackend.Shared.PersonalData")]
+    [InlineData("lib/formats/PlainText", "NetworkBackend.Shared.Texts")]
+    [InlineData("lib/formats/WordForms", "NetworkBackend.Shared.Search.Words")]
+    public void gives_the_namespace_where_there_are_no_areas(string folder, string root) => Assert.Empty(
+        from file in Declarations(folder)
+        where file.Namespace != NamespaceOf(root, file.Folders)
+        select file.Path);
+
+    private static IEnumerable<string> AreasOf(string project, string concept) =>
+        Areas.FoldersOf(project, concept).Select(it => Directory.GetParent(it)!.Name);
+
+    private static string NamespaceOf(string root, IEnumerable<string> folders) => string.Join('.', folders.Prepend(root));
+
+    private static IEnumerable<(string Path, string[] Folders, string Namespace)> Declarations(string folder) =>
+        from path in Repository.SourceFiles(folder)
+        let lines = File.ReadLines(Path.Combine(Repository.Root, folder, path))
+        from line in lines.Where(it => it.StartsWith("namespace ", StringComparison.Ordinal)).Take(1)
+        select (path, path.Split('/')[..^1], line["namespace ".Length..^1]);
+}

@@ -1,0 +1,95 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using NetworkBackend.Centres;
+using NetworkBackend.OpenDoors;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Tests.Architecture;
+
+/// <summary>A grain that waits for a call which comes back to it waits for itself. This follows the calls in the compiled code.</summary>
+public class GrainCalls
+{
+    /// <summary>Calls that reach a grain of the caller's class, but never one that waits for them.</summary>
+    private static readonly string[] harmless =
+    [
+    ];
+
+    /// <summary>The methods of grain interfaces, and those that implement them.</summary>
+    private static readonly ILookup<MethodBase, MethodBase> implementations = (
+        from grain in Concepts.GrainClasses
+        from contract in grain.GetInterfaces()
+        where contract.IsAssignableTo(typeof(IGrain))
+        let map = grain.GetInterfaceMap(contract)
+        from pair in map.InterfaceMethods.Zip(map.TargetMethods)
+        select pair).ToLookup(it => (MethodBase)it.First, it => (MethodBase)it.Second);
+
+    private readonly Dictionary<MethodBase, MethodBase[]> callees = [];
+
+    [Fact]
+    public void never_come_back_to_the_caller()
+    {
+        var cycles =
+            from grain in Concepts.GrainClasses
+            where !grain.IsDefined(typeof(StatelessWorkerAttribute))
+            from call in CallsOf(grain)
+            where ComesTo(grain, call)
+            select $"{grain.Name} calls {call.DeclaringType!.Name}.{call.Name}";
+
+        Assert.All(cycles, it => Assert.Contains(it, harmless));
+    }
+
+    [Fact]
+    public void are_followed_through_other_grains()
+    {
+        var settle = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.SettleContact))!;
+        var follow = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.FollowContact))!;
+
+        Assert.True(ComesTo(typeof(CentreGrain), settle));
+        Assert.False(ComesTo(typeof(CentreGrain), follow));
+        Assert.Contains(follow, CallsOf(typeof(CentreGrain)));
+    }
+
+    private static bool IsCallTo(Type grain, MethodBase method) =>
+        implementations.Contains(method) && grain.IsAssignableTo(method.DeclaringType);
+
+    private static HashSet<MethodBase> Reachable(IEnumerable<MethodBase> first, Func<MethodBase, IEnumerable<MethodBase>> next)
+    {
+        HashSet<MethodBase> seen = [.. first];
+        Queue<MethodBase> pending = new(seen);
+        while (pending.TryDequeue(out var method))
+        {
+            foreach (var callee in next(method).Where(seen.Add))
+            {
+                pending.Enqueue(callee);
+            }
+        }
+
+        return seen;
+    }
+
+    /// <summary>The calls that a grain makes to grains of other classes, also through its services.</summary>
+    private IEnumerable<MethodBase> CallsOf(Type grain) =>
+        Reachable(grain.GetRuntimeMethods(), Callees).Where(it => implementations.Contains(it) && !IsCallTo(grain, it));
+
+    private bool ComesTo(Type grain, MethodBase call) =>
+        Reachable([call], it => Callees(it).Concat(implementations[it])).Any(it => IsCallTo(grain, it));
+
+    private MethodBase[] Callees(MethodBase method)
+    {
+        // Other assemblies call no grains.
+        if (method.Module != typeof(GrainServices).Module)
+        {
+            return [];
+        }
+
+        if (!callees.TryGetValue(method, out var found))
+        {
+            var stateMachine = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType;
+            var body = stateMachine?.GetTypeInfo().GetDeclaredMethod(nameof(IAsyncStateMachine.MoveNext)) ?? method;
+            found = [.. Code.Of(body).OfType<MethodBase>()];
+            callees[method] = found;
+        }
+
+        return found;
+    }
+}
