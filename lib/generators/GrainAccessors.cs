@@ -21,7 +21,8 @@ public sealed class GrainAccessors : IIncrementalGenerator
 
     private static IncrementalValueProvider<ImmutableArray<string>> Accessors(IncrementalGeneratorInitializationContext context, string attribute) =>
         context.SyntaxProvider.ForAttributeWithMetadataName(
-            attribute, static (node, _) => node is InterfaceDeclarationSyntax, static (found, _) => Accessor(found.TargetSymbol, found.Attributes[0])).Collect();
+            attribute, static (node, _) => node is InterfaceDeclarationSyntax, static (found, _) => Accessor(found.TargetSymbol, found.Attributes[0]))
+            .Collect();
 
     private static string Accessor(ISymbol contract, AttributeData key)
     {

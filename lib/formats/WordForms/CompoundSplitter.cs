@@ -22,7 +22,7 @@ internal static class CompoundSplitter
     /// <summary>The number of letters considered on each side.</summary>
     private const int Reach = 4;
 
-    /// <summary>The threshold for a boundary. A lower one finds more parts, and more false ones (measured in tests/unit/Shared/Search/PartsOfCompounds.cs).</summary>
+    /// <summary>The threshold for a boundary. A lower one finds more parts, and more false ones (measured in the test PartsOfCompounds).</summary>
     private const double Least = -1;
 
     /// <summary>The weight added if the rest of the word is in the lexicon.</summary>

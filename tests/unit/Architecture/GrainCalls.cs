@@ -12,6 +12,14 @@ public class GrainCalls
     /// <summary>Calls that reach a grain of the caller's class, but never one that waits for them.</summary>
     private static readonly string[] harmless =
     [
+        // The centre answers without waiting for its outbox.
+        "HoursGrain calls ICentreGrain.ChangeContact",
+
+        // Only a draft from minutes asks the activity, and an announcement is none.
+        "ActivityGrain calls IUpdateGrain.Draft",
+
+        // The activity is reentrant, and is only read.
+        "ActivityGrain calls IEvaluationGrain.AskParticipants",
     ];
 
     /// <summary>The methods of grain interfaces, and those that implement them.</summary>

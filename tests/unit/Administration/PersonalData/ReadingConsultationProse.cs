@@ -17,7 +17,8 @@ public class ReadingConsultationProse(ITestOutputHelper output)
 
     public static IReadOnlyList<(string Name, string Text)> Pages { get; } =
     [
-        .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests", "unit", "Administration", "PersonalData", "Prose"), "*.txt").Order(StringComparer.Ordinal)
+        .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests", "unit", "Administration", "PersonalData", "Prose"), "*.txt")
+            .Order(StringComparer.Ordinal)
             .Select(it => (Path.GetFileName(it), File.ReadAllText(it))),
     ];
 

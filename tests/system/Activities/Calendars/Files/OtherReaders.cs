@@ -21,7 +21,8 @@ internal static class OtherReaders
     public static bool AreHere { get; } = new[] { Python, Khal, "/usr/lib/python3/dist-packages/icalendar/__init__.py" }.All(File.Exists);
 
     public static Task<JsonDocument> Icalendar(byte[] file) => Read(file, async (folder, path) =>
-        JsonDocument.Parse(await Run(folder, Python, Path.Combine(Repository.Root, "tests", "system", "Activities", "Calendars", "Files", "read_calendar.py"), path)));
+        JsonDocument.Parse(await Run(
+            folder, Python, Path.Combine(Repository.Root, "tests", "system", "Activities", "Calendars", "Files", "read_calendar.py"), path)));
 
     /// <summary>The dates that khal shows in a calendar with entries that return, in Norwegian time: start, title and status.</summary>
     public static Task<string[]> KhalLists(byte[] file, DateOnly from, int days) => Read(file, async (folder, path) =>
