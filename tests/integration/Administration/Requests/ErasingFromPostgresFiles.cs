@@ -11,6 +11,8 @@ namespace NetworkBackend.Tests.Requests;
 /// <summary>What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as docs/operations.md says.</summary>
 public class ErasingFromPostgresFiles
 {
+    private static readonly DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));
+
     [PostgresFact]
     public async Task leaves_no_word_in_them_after_the_night()
     {
@@ -26,14 +28,24 @@ public class ErasingFromPostgresFiles
         }
 
         Assert.Equal(Names, await Found(folder));
-        await Erase(silo.Grains, registration);
+        var tables = silo.Get<ErasedTables>();
 
-        // Without the tables of participants and of the search index, which an earlier release forgot.
-        await Databases.Administer(superuser, "VACUUM (FULL) person, command, content");
-        await Databases.Administer(superuser, "CHECKPOINT");
-        Assert.NotEmpty(await Found(folder));
+        // While an older transaction writes, even in another database, PostgreSQL copies erased rows to the new files.
+        NpgsqlConnectionStringBuilder otherDatabase = new(await Databases.Server()) { Pooling = false };
+        await using (NpgsqlConnection writer = new(otherDatabase.ToString()))
+        {
+            await writer.OpenAsync();
+            await using NpgsqlCommand begin = new("BEGIN; SELECT pg_current_xact_id()", writer);
+            await begin.ExecuteNonQueryAsync();
+            await Erase(silo.Grains, registration);
 
-        Assert.True(await silo.Get<ErasedTables>().Rewrite(default));
+            Assert.True(await tables.Rewrite(default));
+            await Databases.Administer(superuser, "CHECKPOINT");
+            Assert.NotEmpty(await Found(folder));
+            Assert.False(await tables.RunIfDue(night, default));
+        }
+
+        await Waiting.Until(() => tables.RunIfDue(night, default));
 
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
         Assert.Empty(await Found(folder));
@@ -42,7 +54,6 @@ public class ErasingFromPostgresFiles
     [PostgresFact]
     public async Task stays_due_until_an_older_transaction_of_another_role_has_ended()
     {
-        DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database.Options with { Database = $"{database.Options.Database};Maximum Pool Size=1" });
         var superuser = await Databases.AsSuperuser(database.Options.Database!);
@@ -94,7 +105,7 @@ public class ErasingFromPostgresFiles
         await Databases.Administer(await Databases.AsSuperuser(database.Options.Database!), "REVOKE SELECT ON pg_stat_activity FROM PUBLIC");
         await using var storage = await OpenStorage.Open(database);
 
-        Assert.False(await storage.Get<ErasedTables>().RunIfDue(new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1)), default));
+        Assert.False(await storage.Get<ErasedTables>().RunIfDue(night, default));
     }
 
     [Fact]
