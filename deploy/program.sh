@@ -12,20 +12,28 @@ need_sdk() {
   fi
 }
 
-# Lists the source files with their times and sizes.
+# Lists the source files with their checksums. This file also runs on macOS, which has Bash 3.2 and BSD tools.
 sources() {
   cd "$root" && find api grains grains.interfaces lib silo web docs deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
-    \( -name bin -o -name obj \) -prune -o -type f -printf '%p %T@ %s\n' | LC_ALL=C sort
+    \( -name bin -o -name obj -o -path api/data -o -path api/sandbox \) -prune -o -type f -exec cksum {} + | LC_ALL=C sort
 }
 
 # Runtime settings for compilers, analyzers and servers that run for seconds: profile-guided optimisation does not pay off, and
 # neither does garbage collection in the background or more often than every 64 MB.
 short_lived=(DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 DOTNET_gcConcurrent=0)
 
+# Reads the SDK's output, and prints a line for each project that it has built.
+show_built_projects() {
+  local project arrow path
+  while read -r project arrow path; do
+    case "$arrow $path" in '-> '*.dll) echo "   built $project" ;; esac
+  done
+}
+
 # Builds the server into a folder. Compiling it to machine code would make the build half as long again, and save a second at each start.
 publish_program() {
   env "${short_lived[@]}" dotnet publish "$root/api/api.csproj" -c Release --use-current-runtime --self-contained false \
-    -p:RunAnalyzers=false -nodeReuse:false -v quiet --nologo -o "$1" 2>&1
+    -p:RunAnalyzers=false -nodeReuse:false -v minimal -tl:off --nologo -o "$1" 2>&1
 }
 
 # Builds the server if there is no build, or its sources have changed.
@@ -40,9 +48,10 @@ build_program() {
   sources >"$before"
   folder=$(dirname "$program")
   rm -rf "$folder.new"
-  if ! log=$(publish_program "$folder.new"); then
+  log="$root/artifacts/build.log"
+  if ! (set -o pipefail && publish_program "$folder.new" | tee "$log" | show_built_projects); then
     rm -rf "$before" "$folder.new"
-    printf '%s\n' "$log" | grep -E 'error' | sort -u >&2 || printf '%s\n' "$log" >&2
+    grep -E 'error' "$log" | sort -u >&2 || cat "$log" >&2
     echo "The build failed." >&2
     exit 1
   fi
