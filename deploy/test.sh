@@ -13,8 +13,9 @@ usage() {
   cat <<'TEXT'
 bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
 
-  no option  the linter, unit and integration tests on SQLite and PostgreSQL, and a few system tests; for every change
-  --rest     the other short tests: browsers, other programs, the clients, older releases, benchmarks, and the audit of dependencies
+  no option  the linter, unit and integration tests, storage on SQLite and PostgreSQL, and a few system tests; for every change
+  --rest     the other short tests: the remaining cases on PostgreSQL, browsers, other programs, the clients, older releases,
+             benchmarks, and the audit of dependencies
   --long     every scenario with new random seeds, and the integration tests on three other days
   --soak     the same with about six times as many repetitions
   --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
@@ -48,18 +49,22 @@ make_temporary_folder() {
   chmod 755 "$temporary" # PostgreSQL runs as another user
 }
 
+# These two filters divide the short integration tests. Cases on PostgreSQL are in --rest, unless they test storage or its queries.
+integration_of_usual='Size!=long&(DisplayName!~kind: Postgres|FullyQualifiedName~.Tests.Storage.|FullyQualifiedName~.WhatListsRead.)'
+integration_of_rest='Size!=long&DisplayName~kind: Postgres&FullyQualifiedName!~.Tests.Storage.&FullyQualifiedName!~.WhatListsRead.'
+
 run_usual() {
   begin_installing postgresql
   build_all
   finish_installing
 
-  # Each project runs one test for each core here, so that there are two at most. More would only make each of them slower.
-  start_tests unit unit 'Size!=long' "xUnit.MaxParallelThreads=$(nproc)"
-  start_tests system system 'Size=smoke&Size!=long' "xUnit.MaxParallelThreads=$(nproc)"
+  # Integration tests often wait, and the others use that time. More of them at once would only make each one slower.
+  local threads=$((($(nproc) + 1) / 2))
+  start_tests unit unit 'Size!=long' "xUnit.MaxParallelThreads=$threads"
+  start_tests system system 'Size=smoke&Size!=long' "xUnit.MaxParallelThreads=$threads"
+  start_tests integration integration "$integration_of_usual"
   finish_tests
-  start_tests integration integration 'Size!=long'
-  finish_tests
-  skip "the other system tests, which --rest runs, and the long ones, which --long runs"
+  skip "the other system tests and the other cases on PostgreSQL, which --rest runs, and the long tests, which --long runs"
 }
 
 run_rest() {
@@ -70,6 +75,10 @@ run_rest() {
   start_tests system system 'Size!=smoke&Size!=long'
   audit warn
   finish_tests
+  if has postgresql && [ "${NETWORK_TEST_DATABASE:-}" != sqlite ]; then
+    start_tests 'integration on PostgreSQL' integration "$integration_of_rest"
+    finish_tests
+  fi
   if [ "${CI:-}" = true ] && [ -n "$missing" ]; then fail "CI needs all programs, but lacks:$missing"; fi
 }
 

@@ -64,7 +64,7 @@ after_building() { { cat "$work/${1//\//-}.sources"; built_inputs "$1"; } >"$inp
 
 # Runs the SDK, and ends the script with its errors if it fails.
 sdk() {
-  if dotnet "$@" -v quiet --nologo >"$work/build.log" 2>&1; then return; fi
+  if dotnet "$@" -v minimal -tl:off --nologo 2>&1 | tee "$work/build.log" | show_built_projects; then return; fi
   grep -E 'error' "$work/build.log" | sed 's/ \[[^]]*\]$//' | sort -u | head -n 40 | grep . || tail -n 20 "$work/build.log"
   echo "== the build failed"
   echo "0 passed, 1 failed"

@@ -14,11 +14,13 @@ start_tests() {
   shift 3
   mkdir "$results"
   echo "$label" >"$results/label"
+  touch "$results/progress"
   [ -z "$filter" ] || options+=(--filter "$filter")
   [ -n "$only" ] || options+=(--blame-hang --blame-hang-timeout "$hangs_after" --blame-hang-dump-type none)
   (
     began=$SECONDS
-    TMPDIR=$temporary dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
+    NETWORK_TEST_PROGRESS="$results/progress" TMPDIR=$temporary \
+      dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
       --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' -- "$@" >"$results/log" 2>&1
     echo "$? $((SECONDS - began))" >"$results/end"
   ) &
@@ -27,12 +29,28 @@ start_tests() {
 
 # Waits for the projects that were started, and adds their results to the total.
 finish_tests() {
-  local run
+  local run shown=$SECONDS
   for run in "${running[@]}"; do
+    while kill -0 "${run%% *}" 2>/dev/null; do
+      sleep 0.5
+      if [ $((SECONDS - shown)) -ge 30 ]; then
+        show_progress
+        shown=$SECONDS
+      fi
+    done
     wait "${run%% *}"
     count_tests "${run#* }"
   done
   running=()
+}
+
+# Prints how many tests each running project has finished.
+show_progress() {
+  local run results
+  for run in "${running[@]}"; do
+    results=${run#* }
+    [ -e "$results/end" ] || echo "   $(<"$results/label"): $(wc -l <"$results/progress") tests done"
+  done
 }
 
 # count_tests RESULTS

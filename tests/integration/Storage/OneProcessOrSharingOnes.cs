@@ -9,17 +9,12 @@ public class OneProcessOrSharingOnes
 {
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
 
-    [Theory]
+    [PostgresTheory]
     [InlineData(true, true, "Another server uses this PostgreSQL database")]
     [InlineData(true, false, "A server without --advertise uses this PostgreSQL database")]
     [InlineData(false, true, "Another server uses this PostgreSQL database")]
     public async Task is_refused_beside_one_that_it_cannot_share_with(bool first, bool second, string sentence)
     {
-        if (!Databases.HasPostgres)
-        {
-            return; // On SQLite it is the data folder that is claimed.
-        }
-
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var impatient = database.Options with { ClaimPatience = TimeSpan.FromMilliseconds(300) };
         await using (await Open(impatient with { Alone = first }))

@@ -31,14 +31,9 @@ public class SeveralHosts
         Assert.Equal(keeps, PostgresDialect.WriterConnection(new() { Database = connection, DataFolder = "/tmp" }).TcpKeepAlive);
 
     /// <summary>The first of them is not there.</summary>
-    [Fact]
+    [PostgresFact]
     public async Task are_tried_until_one_answers()
     {
-        if (!Databases.Kinds.Contains(DatabaseKind.Postgres))
-        {
-            return;
-        }
-
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.Database);
         there.Host = $"127.0.0.1:{Ports.Take()},{there.Host}:{there.Port}";

@@ -9,7 +9,8 @@ public sealed class LongestFirst : ITestCollectionOrderer
     private static readonly string[] inOrder =
     [
         "RunningTheBenchmarks", "InABrowser", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking",
-        "TellingByTheSchedule", "SendingAnything", "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.",
+        "TellingByTheSchedule", "TellingSubscribers", "KeepingDeadlines",
+        "SendingAnything", "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.",
         ".Tests.Backups.", ".Tests.Moves.", ".Tests.Start.", ".Tests.Silo.", ".Tests.Storage.", ".Tests.Simulation.",
     ];
 

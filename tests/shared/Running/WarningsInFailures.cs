@@ -14,6 +14,7 @@ internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warning
         if (message is ITestFinished)
         {
             warnings.Clear();
+            ProgressFile.CountTest();
         }
 
         return bus.QueueMessage(message is ITestFailed failed && warnings.Lines.Count > 0 ? WithWarnings(failed) : message);
