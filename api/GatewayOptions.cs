@@ -64,7 +64,10 @@ internal sealed record GatewayOptions
     /// <summary>When the pages with doors come from the gateway's copy.</summary>
     internal OutageLimits Outages { get; init; } = OutageLimits.OfProcess();
 
-    /// <summary>A file with the issuers whose tokens are accepted besides API keys, e.g. Maskinporten. docs/api.md describes it. Default: none.</summary>
+    /// <summary>
+    /// A file with the issuers whose tokens are accepted besides API keys, e.g. Maskinporten.
+    /// docs/api/authentication.md describes it. Default: none.
+    /// </summary>
     public string? Issuers { get; init; }
 
     /// <summary>The issuers in that file.</summary>

@@ -20,7 +20,7 @@ Runs three silos, two gateways and a private PostgreSQL on 127.0.0.1, until Ctrl
   --dashboard  give operators Orleans' dashboard, linked from /drift
 
 It needs PostgreSQL 15 or later, and finds its programs by itself; POSTGRES_BIN names another folder with them.
-Other options reach all servers as variables, e.g. NETWORK_LOG_LEVEL=information: docs/configuration.md
+Other options reach all servers as variables, e.g. NETWORK_LOG_LEVEL=information: docs/reference/configuration.md
 Every user of this machine can reach the silos' ports, which have no authentication. Use it to try, not for real data.
 TEXT
 }

@@ -11,7 +11,7 @@ bash deploy/image.sh [--archive network-backend.tar.gz] [--base image]
   --archive  write the image to this file, for docker load or podman load, instead of the local Docker or Podman
   --base     another base image with the ASP.NET Core 10 runtime, e.g. a copy in your own registry
 
-Needs access to the registry of the base image. How to run the image: docs/deployment.md
+Needs access to the registry of the base image. How to run the image: docs/operate/containers.md
 TEXT
 }
 

@@ -8,12 +8,12 @@ usage() {
   cat <<'TEXT'
 bash deploy/package.sh [--clients] [--to artifacts/packages]
 
-  --clients  builds the API clients for npm and NuGet instead of the server; this needs Node (docs/start/integrators.md)
+  --clients  builds the API clients for npm and NuGet instead of the server; this needs Node (docs/api/clients.md)
   --to       the folder for the packages
 
 Creates network-backend-{version}.tar.gz, with the server, the demo network, the documentation, the systemd units and examples for nginx and Caddy, and
 network-backend.{version}.nupkg for `dotnet tool install`. Both need only the ASP.NET Core 10 runtime. How to install
-them: docs/deployment.md
+them: docs/operate/install.md
 TEXT
 }
 
@@ -91,8 +91,8 @@ add_manual() {
     -e "s|^eval .*deploy/package\.sh --clients.*|packages=/path/to/the/clients version=$2|"
   )
   cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
-  printf '# Recovery network backend %s\n\nBegin with [Install](docs/deployment.md).\n' "$2" >"$1/README.md"
-  for page in contributing.md performance.md adr/0042-tests-begin-on-a-fixed-day.md; do
+  printf '# Recovery network backend %s\n\nBegin with [Install](docs/operate/install.md), or with the [contents](docs/README.md) of the manual.\n' "$2" >"$1/README.md"
+  for page in contributing.md performance.md; do
     rm "$1/docs/$page"
     # A link to the page becomes text that says where it is.
     link="\[([^]]+)\]\(([a-z.]+/)*${page##*/}(#[^)]*)?\)"

@@ -46,9 +46,9 @@ golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Rel
 NETWORK_TEST_WRITE=1 "${golden[@]}"
 "${golden[@]}" --no-build
 # The manual installs the newest release, also while the next one is being written.
-sed -i -E "s/(network-backend[:-])[0-9]+\.[0-9]+\.[0-9]+/\1$version/g" docs/deployment.md
+sed -i -E "s/(network-backend[:-])[0-9]+\.[0-9]+\.[0-9]+/\1$version/g" docs/operate/install.md
 sed -i '/^This version is not released yet\./,+1d' docs/releases.md
-git add "tests/Releases/$version" docs/deployment.md docs/releases.md
+git add "tests/Releases/$version" docs/operate/install.md docs/releases.md
 git diff --cached --quiet || git commit -q -m "Release $version"
 commit=$(git rev-parse HEAD)
 tag_earlier
@@ -59,4 +59,4 @@ sed -i "s/<Version>$version</<Version>$next</" Directory.Build.props
 sed -i "s/network-backend:$version/network-backend:$next/; s/newTag: $version/newTag: $next/" deploy/compose.yaml deploy/kubernetes/*.yaml
 git add "tests/Releases/$version/commit"
 git commit -q -am "Begin $next"
-echo "$version is released. Add $next to the table in docs/upgrade.md when it needs more than an ordinary upgrade. Then: git push --follow-tags"
+echo "$version is released. Now run: git push --follow-tags"

@@ -14,7 +14,7 @@ bash deploy/run.sh [--port 8080] [--data ./data] [--database "Host=…"] [--empt
   --empty     do not load the demo network
   --sandbox   a place to try beside the real server: port 8081, the folder ./sandbox, and no calls to other machines
 
-All other options: docs/configuration.md
+All other options: docs/reference/configuration.md
 TEXT
 }
 

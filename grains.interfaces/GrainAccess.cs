@@ -13,7 +13,7 @@ using NetworkBackend.Requests;
 namespace NetworkBackend;
 
 /// <summary>
-/// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses hexadecimal keys as numbers (docs/adr/0003).
+/// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses hexadecimal keys as numbers (ADR 3).
 /// </summary>
 public static class GrainAccess
 {

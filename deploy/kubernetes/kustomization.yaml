@@ -1,4 +1,4 @@
-# kubectl apply -k deploy/kubernetes; what to change first: docs/deployment.md
+# kubectl apply -k deploy/kubernetes; what to change first: docs/operate/containers.md
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: network

@@ -16,7 +16,7 @@ tests:
           - exp_labels: { severity: page, host_name: a }
             exp_annotations:
               summary: "Every write to a in the last quarter of an hour has failed: the disk is full, or the database is away."
-              runbook: docs/runbook.md#writes-fail-or-conflict
+              runbook: docs/operate/runbook.md#writes-fail-or-conflict
 
   - name: some writes fail while others are recorded
     interval: 1m
@@ -46,21 +46,21 @@ tests:
           - exp_labels: { severity: warn, host_name: a }
             exp_annotations:
               summary: "Less than a tenth, and less than 2 GiB, of the disk with the data folder of a is free."
-              runbook: docs/runbook.md#the-disk-is-full
+              runbook: docs/operate/runbook.md#the-disk-is-full
       - eval_time: 20m
         alertname: CertificateExpires
         exp_alerts:
           - exp_labels: { severity: warn, host_name: a }
             exp_annotations:
               summary: "The certificate that a shows expires in less than 14 days."
-              runbook: docs/runbook.md#the-certificate-has-expired
+              runbook: docs/operate/runbook.md#the-certificate-has-expired
       - eval_time: 20m
         alertname: BackupOld
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
               summary: "The last backup was made more than eight days ago."
-              runbook: docs/runbook.md#the-last-backup-is-old
+              runbook: docs/operate/runbook.md#the-last-backup-is-old
 
   - name: one process, at an address of its own, that is ready, while many drafts are written and none is published
     interval: 1m
@@ -89,4 +89,4 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "No instance is ready: all requests fail."
-              runbook: docs/runbook.md#no-instance-is-ready
+              runbook: docs/operate/runbook.md#no-instance-is-ready

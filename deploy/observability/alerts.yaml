@@ -1,4 +1,4 @@
-# docs/runbook.md has a section for each alert. tests/Deploy compares the metric names with those of the server.
+# docs/operate/runbook.md has a section for each alert. tests/Deploy compares the metric names with those of the server.
 groups:
   - name: ready
     rules:
@@ -9,48 +9,48 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No instance is ready: all requests fail."
-          runbook: docs/runbook.md#no-instance-is-ready
+          runbook: docs/operate/runbook.md#no-instance-is-ready
       - alert: NoReadyGateway
         expr: sum(httpcheck_status{http_status_class="2xx",http_url=~"http://gateway.*"}) < 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "No gateway is ready: all requests fail."
-          runbook: docs/runbook.md#no-gateway-is-ready
+          runbook: docs/operate/runbook.md#no-gateway-is-ready
       - alert: NoReadySilo
         expr: sum(httpcheck_status{http_status_class="2xx",http_url=~"http://silo.*"}) < 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "No silo is ready: the database or all silos are down."
-          runbook: docs/runbook.md#no-silo-is-ready
+          runbook: docs/operate/runbook.md#no-silo-is-ready
       - alert: InstanceNotReady
         expr: count(max by (http_url) (max_over_time(httpcheck_status{http_status_class="2xx"}[7d])) == 1) > (sum(max by (http_url) (httpcheck_status{http_status_class="2xx"})) or vector(0))
         for: 3m
         labels: { severity: warn }
         annotations:
           summary: "An instance that was ready within the last week is not. Silence this if you removed it."
-          runbook: docs/runbook.md#an-instance-is-not-ready
+          runbook: docs/operate/runbook.md#an-instance-is-not-ready
       - alert: SiloLost
         expr: max(orleans_consistent_ring_size) < max(max_over_time(orleans_consistent_ring_size[7d]))
         for: 2m
         labels: { severity: warn }
         annotations:
           summary: "There are fewer silos than within the last week. Silence this if you removed one."
-          runbook: docs/runbook.md#a-silo-is-lost
+          runbook: docs/operate/runbook.md#a-silo-is-lost
       - alert: RestartLoop
         expr: count by (host_name) (count by (host_name, service_instance_id) (last_over_time(dotnet_process_cpu_count[30m]))) > 3
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.host_name }} started more than three times in half an hour."
-          runbook: docs/runbook.md#a-server-restarts-repeatedly
+          runbook: docs/operate/runbook.md#a-server-restarts-repeatedly
       - alert: NoTelemetry
         expr: absent(dotnet_process_cpu_count)
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "No instance sends telemetry: all of them, or the collector, are down."
-          runbook: docs/runbook.md#no-telemetry
+          runbook: docs/operate/runbook.md#no-telemetry
   - name: answers
     rules:
       - alert: ServerErrors
@@ -59,48 +59,48 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "More than one request in a hundred ends with a 5xx."
-          runbook: docs/runbook.md#requests-fail
+          runbook: docs/operate/runbook.md#requests-fail
       - alert: InternalErrors
         expr: sum(increase(http_server_request_duration_seconds_count{http_response_status_code="500"}[15m])) > 0
         labels: { severity: warn }
         annotations:
           summary: "A request ended with a 500, which is always a bug."
-          runbook: docs/runbook.md#requests-fail
+          runbook: docs/operate/runbook.md#requests-fail
       - alert: SlowResponses
         expr: histogram_quantile(0.99, sum by (le) (rate(http_server_request_duration_seconds_bucket{http_route!~"/health.*"}[5m]))) > 1
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "One request in a hundred takes longer than a second."
-          runbook: docs/runbook.md#responses-are-slow
+          runbook: docs/operate/runbook.md#responses-are-slow
       - alert: RateLimited
         expr: sum(rate(http_server_request_duration_seconds_count{http_response_status_code="429"}[5m])) > 1
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "Clients exceed the rate limits."
-          runbook: docs/runbook.md#overload
+          runbook: docs/operate/runbook.md#overload
       - alert: AuthenticationFailures
         expr: sum(rate(http_server_request_duration_seconds_count{http_response_status_code="401"}[5m])) > 1
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "Clients keep sending invalid or revoked keys."
-          runbook: docs/runbook.md#a-key-has-leaked
+          runbook: docs/operate/runbook.md#a-key-has-leaked
       - alert: ThreadPoolQueue
         expr: max by (host_name) (dotnet_thread_pool_queue_length) > 500
         for: 5m
         labels: { severity: warn }
         annotations:
           summary: "The thread pool queue of {{ $labels.host_name }} is long."
-          runbook: docs/runbook.md#overload
+          runbook: docs/operate/runbook.md#overload
       - alert: HighMemory
         expr: max by (host_name) (dotnet_process_memory_working_set_bytes{network_role="api"}) > 340 * 1024 * 1024 or max by (host_name) (dotnet_process_memory_working_set_bytes{network_role!="api"}) > 680 * 1024 * 1024
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.host_name }} has more than two thirds of what the manifests allow; .NET refuses to allocate beyond three quarters."
-          runbook: docs/runbook.md#high-memory-use
+          runbook: docs/operate/runbook.md#high-memory-use
   - name: storage
     rules:
       - alert: SlowAppends
@@ -109,7 +109,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "One append in a hundred takes longer than half a second until it is durable."
-          runbook: docs/runbook.md#the-database-is-slow
+          runbook: docs/operate/runbook.md#the-database-is-slow
       # Uses the share and not the rate, because a network of this size may write only once in ten minutes.
       - alert: AllWritesFail
         expr: sum by (host_name) (increase(network_append_duration_seconds_count{result="failed"}[15m])) > 1 unless sum by (host_name) (increase(network_append_duration_seconds_count{result="appended"}[15m])) > 0
@@ -117,14 +117,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "Every write to {{ $labels.host_name }} in the last quarter of an hour has failed: the disk is full, or the database is away."
-          runbook: docs/runbook.md#writes-fail-or-conflict
+          runbook: docs/operate/runbook.md#writes-fail-or-conflict
       - alert: DiskAlmostFull
         expr: min by (host_name) (network_disk_free_bytes) < 2 * 1024 * 1024 * 1024 and min by (host_name) (network_disk_free_bytes / network_disk_size_bytes) < 0.1
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "Less than a tenth, and less than 2 GiB, of the disk with the data folder of {{ $labels.host_name }} is free."
-          runbook: docs/runbook.md#the-disk-is-full
+          runbook: docs/operate/runbook.md#the-disk-is-full
       # Set the time to a little more than the interval of your backups. There is no alert before the first backup, or if another program makes them.
       - alert: BackupOld
         expr: min(network_backup_age_seconds) > 8 * 24 * 3600
@@ -132,49 +132,49 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "The last backup was made more than eight days ago."
-          runbook: docs/runbook.md#the-last-backup-is-old
+          runbook: docs/operate/runbook.md#the-last-backup-is-old
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "The certificate that {{ $labels.host_name }} shows expires in less than 14 days."
-          runbook: docs/runbook.md#the-certificate-has-expired
+          runbook: docs/operate/runbook.md#the-certificate-has-expired
       - alert: WritesFail
         expr: sum by (host_name) (rate(network_append_duration_seconds_count{result="failed"}[5m])) > 0.1
         for: 5m
         labels: { severity: warn }
         annotations:
           summary: "Writes of {{ $labels.host_name }} fail: the database refuses them or does not respond."
-          runbook: docs/runbook.md#writes-fail-or-conflict
+          runbook: docs/operate/runbook.md#writes-fail-or-conflict
       - alert: WriteConflicts
         expr: sum by (host_name) (rate(network_append_duration_seconds_count{result="stale"}[10m])) > 0.5
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.host_name }} has many write conflicts: the same grain runs on two silos."
-          runbook: docs/runbook.md#writes-fail-or-conflict
+          runbook: docs/operate/runbook.md#writes-fail-or-conflict
       - alert: SlowQueries
         expr: histogram_quantile(0.99, sum by (le) (rate(db_client_operation_duration_seconds_bucket[5m]))) > 0.5
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "One query in a hundred takes longer than half a second."
-          runbook: docs/runbook.md#the-database-is-slow
+          runbook: docs/operate/runbook.md#the-database-is-slow
       - alert: ConnectionPoolFull
         expr: sum by (host_name) (db_client_connection_count{db_client_connection_state="used"}) / max by (host_name) (db_client_connection_max) > 0.9
         for: 5m
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.host_name }} has nearly all its connections to the database in use."
-          runbook: docs/runbook.md#the-database-is-slow
+          runbook: docs/operate/runbook.md#the-database-is-slow
       - alert: AnchorsDelayed
         expr: max by (host_name) (network_unanchored_age_seconds) > 300
         for: 2m
         labels: { severity: warn }
         annotations:
           summary: "{{ $labels.host_name }} has events without an anchor that are older than five minutes."
-          runbook: docs/runbook.md#anchors-are-delayed
+          runbook: docs/operate/runbook.md#anchors-are-delayed
   - name: network
     rules:
       - alert: FeedsStalled
@@ -183,25 +183,25 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: "Updates change, but no feed has for a quarter of an hour, and the outbox is not empty."
-          runbook: docs/runbook.md#a-feed-is-outdated
+          runbook: docs/operate/runbook.md#a-feed-is-outdated
       - alert: OutboxDelayed
         expr: max(network_untold_age_seconds) > 180
         for: 2m
         labels: { severity: warn }
         annotations:
           summary: "The outbox has messages that are older than three minutes."
-          runbook: docs/runbook.md#a-feed-is-outdated
+          runbook: docs/operate/runbook.md#a-feed-is-outdated
       - alert: WebhooksDelayed
         expr: max(network_webhooks_behind_seconds) > 180
         for: 2m
         labels: { severity: warn }
         annotations:
           summary: "Changes have waited for more than three minutes to be queued for webhooks."
-          runbook: docs/runbook.md#webhooks-are-delayed
+          runbook: docs/operate/runbook.md#webhooks-are-delayed
       - alert: ManyClientErrors
         expr: sum by (code) (rate(network_decisions_total{outcome="refused"}[10m])) > 5
         for: 10m
         labels: { severity: warn }
         annotations:
           summary: "More than five requests a second fail with {{ $labels.code }}."
-          runbook: docs/runbook.md#many-client-errors
+          runbook: docs/operate/runbook.md#many-client-errors

@@ -51,7 +51,7 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
         await new MoveComparison(source, database).Run(tables, say, cancellation);
         if (!await JournalVerification.Run(options with { JournalKey = journalKey }, say, cancellation))
         {
-            throw new StartRefusedException("The copied event log is not intact, so the migration was not completed: see docs/operations.md, Verify the event log.");
+            throw new StartRefusedException("The copied event log is not intact, so the migration was not completed: see docs/operate/security.md, Verify the event log.");
         }
 
         there.Settle();

@@ -7,7 +7,7 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// The right of this process to use the database, alone or as part of a cluster (docs/adr/0006-one-process-or-sharing-ones.md). A lock that ends with the
+/// The right of this process to use the database, alone or as part of a cluster (ADR 6). A lock that ends with the
 /// process prevents other starts. Every append checks the owner in <c>journal_head</c>, so a process that has lost the lock cannot record anything. It also
 /// compares the newest known event, so nothing is recorded on an older copy.
 /// </summary>

@@ -5,7 +5,7 @@ using Orleans.Serialization.Configuration;
 
 namespace NetworkBackend.Api.Monitoring;
 
-/// <summary>Adds Orleans' dashboard to a process, or keeps it out (docs/adr/0052).</summary>
+/// <summary>Adds Orleans' dashboard to a process, or keeps it out (ADR 52).</summary>
 internal static class DashboardServices
 {
     /// <summary>Call it after the silo or the client has been added.</summary>

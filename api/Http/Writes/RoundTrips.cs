@@ -6,7 +6,7 @@ using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Http.Writes;
 
-/// <summary>Lets every <c>PUT</c> and <c>PATCH</c> take what the <c>GET</c> of its path returns (docs/api.md#send-back-what-you-read).</summary>
+/// <summary>Lets every <c>PUT</c> and <c>PATCH</c> take what the <c>GET</c> of its path returns (docs/api/conventions.md#send-back-what-you-read).</summary>
 internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
 {
     private const string State = "state";

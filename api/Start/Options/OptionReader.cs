@@ -91,7 +91,7 @@ internal sealed class OptionReader
             var option = All.FirstOrDefault(it => it.Variable == name);
             if (option is null && !IsOfTestBuilds(name))
             {
-                throw new SiloRefusedException($"Unknown environment variable '{name}'; docs/configuration.md lists all options.");
+                throw new SiloRefusedException($"Unknown environment variable '{name}'; docs/reference/configuration.md lists all options.");
             }
 
             // An empty variable means “not set” in shells and Compose files.
@@ -115,7 +115,7 @@ internal sealed class OptionReader
         {
             var option = All.FirstOrDefault(it => it.Name == name && name != nameof(StartOptions.Settings))
                 ?? throw new SiloRefusedException(
-                    $"Unknown setting '{Option.Section}:{name}' in '{file}'; docs/configuration.md lists all options.");
+                    $"Unknown setting '{Option.Section}:{name}' in '{file}'; docs/reference/configuration.md lists all options.");
             _values.TryAdd(name, option.Parse(text, $"{Option.Section}:{name}"));
         }
     }

@@ -5,10 +5,10 @@ using System.Xml.Linq;
 
 namespace NetworkBackend.Api.Start.Options;
 
-/// <summary>Documents the options from their XML comments, for <c>--help</c> and docs/configuration.md.</summary>
+/// <summary>Documents the options from their XML comments, for <c>--help</c> and docs/reference/configuration.md.</summary>
 internal static class OptionsDocument
 {
-    /// <summary>The content of docs/configuration.md.</summary>
+    /// <summary>The content of docs/reference/configuration.md.</summary>
     public static string Markdown()
     {
         StringBuilder text = new();

@@ -5,7 +5,8 @@ using NetworkBackend.Silo.Telemetry;
 
 namespace NetworkBackend.Api.Start.Options;
 
-/// <summary>The options of the server process. Each public property is a switch, an environment variable and a setting (docs/configuration.md).</summary>
+/// <summary>The options of the server process. Each public property is a switch, an environment variable and a setting
+/// (docs/reference/configuration.md).</summary>
 internal sealed record StartOptions
 {
     /// <summary>The port; 0 for any free one.</summary>
@@ -203,7 +204,7 @@ internal sealed record StartOptions
 
     /// <summary>
     /// Comma-separated lists of public hearings (RSS, or the JSON of data.stortinget.no). Those on recovery topics are offered to the coordinating centres.
-    /// docs/desk.md has the URLs. Default: none.
+    /// docs/operate/setup.md has the URLs. Default: none.
     /// </summary>
     public string? Hearings { get; init; }
 

@@ -50,7 +50,7 @@ public enum Audience
     /// <summary>Everybody.</summary>
     Public,
 
-    /// <summary>The members of its networks, its owner, and the invited centres (docs/adr/0008).</summary>
+    /// <summary>The members of its networks, its owner, and the invited centres (ADR 8).</summary>
     Members,
 }
 

@@ -25,7 +25,7 @@ public enum TextKind
 /// <summary>What erases a text for good.</summary>
 public enum ErasedBy
 {
-    /// <summary>Nothing: it is in the event log. "What stays" in docs/operations.md has to list it.</summary>
+    /// <summary>Nothing: it is in the event log. "What stays" in docs/privacy/erasure.md has to list it.</summary>
     Nothing,
 
     /// <summary>A request to erase it, usually after a correction. Until then, earlier versions are kept.</summary>
@@ -39,7 +39,7 @@ public enum ErasedBy
 }
 
 /// <summary>
-/// Declares a text, or a list of texts, that people write (docs/adr/0053). For a record <c>X</c>, the compiler derives
+/// Declares a text, or a list of texts, that people write (ADR 53). For a record <c>X</c>, the compiler derives
 /// <c>XFields</c> with a <see cref="TextField{T}"/> for each one, and <c>XLimits</c> with constants for attributes.
 /// </summary>
 /// <param name="maxLength">The maximum length, in UTF-16 code units.</param>

@@ -7,7 +7,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who gets which private link, and what ends it (docs/adr/0043-private-links-can-be-replaced.md).</summary>
+/// <summary>Who gets which private link, and what ends it (ADR 43).</summary>
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation)

@@ -5,7 +5,7 @@ namespace NetworkBackend.Activities;
 
 /// <summary>
 /// People who are unsure whether it worked, and sign up again. They keep one seat. Anybody can type their name, so whoever signs up must not learn of the first
-/// registration (docs/adr/0044-a-repeated-sign-up-looks-like-a-new-one.md).
+/// registration (ADR 44).
 /// </summary>
 internal sealed partial class ActivityGrain
 {

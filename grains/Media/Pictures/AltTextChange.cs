@@ -6,7 +6,7 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>
 /// A picture's new alternative text, written in the transaction of the command that shows the picture. A message in the
-/// picture's outbox is written with it, so that feeds and caches follow also after a crash (docs/adr/0064).
+/// picture's outbox is written with it, so that feeds and caches follow also after a crash (ADR 64).
 /// </summary>
 internal sealed class AltTextChange
 {

@@ -7,7 +7,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds;
 
 /// <summary>
-/// Derives the events of feeds from those of an update. Both are recorded in one transaction (docs/adr/0027-feeds-change-with-updates.md). Pure.
+/// Derives the events of feeds from those of an update. Both are recorded in one transaction (ADR 27). Pure.
 /// </summary>
 internal static class FeedChanges
 {

@@ -4,7 +4,7 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.UnsavedTexts;
 
 /// <summary>
-/// Takes what was erased out of a copy that somebody was editing, and leaves their own work (docs/adr/0054). A word goes if
+/// Takes what was erased out of a copy that somebody was editing, and leaves their own work (ADR 54). A word goes if
 /// no remaining text has it, and it either looks like a name, an address or a number, or stands beside the same word as in an
 /// erased text. Pure.
 /// </summary>

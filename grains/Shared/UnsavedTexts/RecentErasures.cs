@@ -15,7 +15,7 @@ internal interface IErasuresKey
 
 /// <summary>
 /// Keeps a page that was open during an erasure from storing the erased words again. It recognises the page and the words by
-/// digests with a key that is not in the database (docs/adr/0054).
+/// digests with a key that is not in the database (ADR 54).
 /// </summary>
 internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, TimeProvider clock) : ISingleton
 {

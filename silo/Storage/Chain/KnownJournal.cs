@@ -7,7 +7,7 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <summary>
 /// Detects a database that was replaced by an older copy, after a restore or a failover to an outdated standby. It compares the event log with what is known
 /// outside of the database: the anchors, and the newest event that this process found at its start or recorded itself
-/// (docs/adr/0007-a-restore-begins-an-epoch.md).
+/// (ADR 7).
 /// </summary>
 internal sealed partial class KnownJournal(StorageOptions options, IDatabase database, Anchors anchors, ILogger<KnownJournal> log)
 {
@@ -68,7 +68,7 @@ internal sealed partial class KnownJournal(StorageOptions options, IDatabase dat
     }
 
     private static string Sentence(string who, string doubt) =>
-        $"The database does not match {who}: {doubt}. If an older copy was restored, start once with --restored; otherwise see docs/operations.md.";
+        $"The database does not match {who}: {doubt}. If an older copy was restored, start once with --restored; otherwise see docs/operate/runbook.md.";
 
     /// <summary>Uses a write transaction, because a standby does not accept one.</summary>
     private async Task<string?> Contradiction(string who, KnownEvent known, CancellationToken cancellation)

@@ -59,7 +59,7 @@ internal interface IDatabase : IAsyncDisposable
 
     /// <summary>
     /// Removes overwritten and deleted data from the files, if the database allows it: SQLite does, PostgreSQL does not
-    /// (docs/operations.md#erased-data). Safe to repeat.
+    /// (docs/privacy/erasure.md#erased-data). Safe to repeat.
     /// </summary>
     /// <returns>False if a reader still needs the old data, or the database is unavailable.</returns>
     Task<bool> TryForget();

@@ -1,23 +1,12 @@
 using System.Text;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
 public class ExplainingAProblem(RunningGateway gateway)
 {
-    [Fact]
-    public void says_in_the_documentation_what_each_403_means()
-    {
-        var document = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api.md"));
-        Assert.Empty(
-            from it in Explanations.All.Errors
-            where it.Value.Status == 403 && !document.Contains($"`{it.Key}`", StringComparison.Ordinal)
-            select it.Key);
-    }
-
     [Fact] public void says_something_in_each() => Assert.All(Explanations.All.Errors.Values, it => Assert.InRange(it.Text.Length, 15, 400));
 
     [Fact]

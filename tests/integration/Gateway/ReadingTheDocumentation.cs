@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -31,12 +33,10 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task begins_with_ten_operations_and_groups_all_chapters()
+    public async Task begins_with_the_quickstart_and_groups_all_chapters()
     {
         var front = (await Pages())["/docs"];
-        Assert.Equal("Ten operations to begin with", front.QuerySelector("main h2")!.TextContent);
-        Assert.Equal(10, front.QuerySelectorAll(".guide h3 + p > a:first-child > code").Length);
-        Assert.Equal(10, front.QuerySelectorAll(".guide h3 + p + pre").Length);
+        Assert.Equal("/docs/manual/api/quickstart", front.QuerySelector("main a")!.GetAttribute("href"));
         Assert.Equal(
             ["Directory", "News", "Consultations", "Activities", "Operations"], front.QuerySelectorAll("h3.group").Select(it => it.TextContent));
         Assert.Equal(Api.ApiConcepts.Chapters().Select(it => it.Name).Order(), front.QuerySelectorAll("main h4").Select(it => it.TextContent).Order());
@@ -78,6 +78,32 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
 
     [Fact]
     public async Task says_what_it_is_that_there_is_not() => (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
+
+    [Fact]
+    public async Task has_every_page_of_the_manual_in_its_menu()
+    {
+        var pages = await Pages();
+        var links = pages["/docs/manual"].QuerySelectorAll("nav a").Concat(pages["/docs/manual/design"].QuerySelectorAll("main a"));
+
+        Assert.Empty(Manual.Pages.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
+    }
+
+    [Fact]
+    public async Task keeps_every_address_of_earlier_releases()
+    {
+        var pages = await Pages();
+        var file = Path.Combine(Repository.Root, "tests", "integration", "Gateway", "earlier-manual-addresses.txt");
+        foreach (var address in (await File.ReadAllLinesAsync(file)).Except(pages.Keys))
+        {
+            var target = (await gateway.Public.Get(address)).IsStatus(301).Header("Location")!.Split('#');
+
+            Assert.True(pages.ContainsKey(target[0]), address);
+            Assert.All(target.Skip(1), heading => Assert.NotNull(pages[target[0]].GetElementById(heading)));
+        }
+
+        Assert.Equal("/docs/manual/design/storage#positions", MovedPages.Find("/docs/manual/adr/0005-positions"));
+        (await gateway.Public.Get("/docs/manual/adr/0099-nothing")).IsProblem(404, "route.not_found");
+    }
 
     /// <summary>All pages, by their addresses: those that other pages lead to.</summary>
     private async Task<Dictionary<string, IDocument>> Pages() => crawled ??= await Crawl();

@@ -11,7 +11,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>
-/// What was erased is in no file any more: neither in free pages nor in the write-ahead log. Of SQLite; docs/operations.md says what PostgreSQL keeps.
+/// What was erased is in no file any more: neither in free pages nor in the write-ahead log. Of SQLite; docs/privacy/erasure.md says what PostgreSQL keeps.
 /// </summary>
 public sealed class ErasingBytes
 {

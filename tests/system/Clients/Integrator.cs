@@ -37,9 +37,10 @@ internal sealed class Integrator : IAsyncDisposable
     public async Task<string[]> Try(string program, string made) =>
         (await Run(program, made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey)).TrimEnd('\n').Split('\n');
 
-    /// <summary>Runs the command of docs/api.md that begins with this.</summary>
+    /// <summary>Runs the command of docs/api/clients.md that begins with this.</summary>
     public Task<string> Follow(string command) =>
-        Run("bash", "-c", File.ReadLines(Path.Combine(Repository.Root, "docs", "api.md")).Single(it => it.StartsWith($"{command} ", StringComparison.Ordinal)));
+        Run("bash", "-c", File.ReadLines(Path.Combine(Repository.Root, "docs", "api", "clients.md"))
+            .Single(it => it.StartsWith($"{command} ", StringComparison.Ordinal)));
 
     /// <summary>Runs a program in the folder and gives what it prints.</summary>
     public Task<string> Run(string program, params string[] arguments) => OtherProgram.Run(Folder, program, arguments);
@@ -51,13 +52,13 @@ internal sealed class Integrator : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    /// <summary>Holds what a client printed against docs/tour.md, which it follows.</summary>
+    /// <summary>Holds what a client printed against tests/system/Tour/tour.md, which it follows.</summary>
     public static void AssertTour(string language, string[] printed)
     {
-        var tour = Lines.In("docs/tour.md").Where(it => it.Prints is not null).ToArray();
+        var tour = Lines.In("tests/system/Tour/tour.md").Where(it => it.Prints is not null).ToArray();
         var same = tour.Zip(printed).TakeWhile(it => it.First.Prints == it.Second).Count();
         Assert.True(
             same == tour.Length && same == printed.Length,
-            $"docs/tour.md goes another way than the one in {Generators.Sources(language)}, which has to go along: {tour.ElementAtOrDefault(same)}, and not {printed.ElementAtOrDefault(same) ?? "the end"}.");
+            $"tests/system/Tour/tour.md goes another way than the one in {Generators.Sources(language)}, which has to go along: {tour.ElementAtOrDefault(same)}, and not {printed.ElementAtOrDefault(same) ?? "the end"}.");
     }
 }

@@ -36,7 +36,7 @@ public class UpgradingOneByOne
 
         if (NeedingAStop(previous) is { } script)
         {
-            Trials.Note($"a rolling upgrade: left out, {Version(previous)} stops for {script.Name} (docs/operations.md)");
+            Trials.Note($"a rolling upgrade: left out, {Version(previous)} stops for {script.Name} (docs/operate/cluster.md)");
             return;
         }
 

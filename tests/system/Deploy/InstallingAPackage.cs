@@ -39,7 +39,7 @@ public sealed class InstallingAPackage : IAsyncLifetime
             new[]
             {
                 "network-backend.service", "network-backend-backup.timer", "sqlite.conf", "nginx.conf", "unavailable.html", "export-centre.sh",
-                "docs/operations.md",
+                "docs/operate/cluster.md",
             },
             it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it));
         await Run(Path.Combine(unpacked, "network-backend"), "--version");

@@ -1,6 +1,6 @@
 namespace NetworkBackend.Tests.Deploy;
 
-/// <summary>The commands of docs/deployment.md and docs/backup.md, under a real systemd and behind a real nginx.</summary>
+/// <summary>The commands of docs/operate/install.md and docs/operate/backup.md, under a real systemd and behind a real nginx.</summary>
 [Trait("Size", "long")]
 public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixture<DebianMachine>
 {

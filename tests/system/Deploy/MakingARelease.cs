@@ -33,7 +33,8 @@ public sealed class MakingARelease
         foreach (var (file, text) in new[]
         {
             (".gitignore", "/bin\n"), ("Directory.Build.props", "<Version>0.2.0</Version>\n"), ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
-            ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"), ("docs/deployment.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
+            ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
+            ("docs/operate/install.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
             ("docs/releases.md", notes), ("tests/Releases/0.1.0/data", "then"),
             ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
             ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
@@ -67,7 +68,7 @@ public sealed class MakingARelease
             it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal));
         foreach (var commit in new[] { "v0.2.0", "HEAD" })
         {
-            Assert.Equal("0 network-backend:0.2.0 network-backend-0.2.0.tar.gz", await Run("git", "show", $"{commit}:docs/deployment.md"));
+            Assert.Equal("0 network-backend:0.2.0 network-backend-0.2.0.tar.gz", await Run("git", "show", $"{commit}:docs/operate/install.md"));
         }
 
         await Run("git", "tag", "-d", "v0.2.0");
@@ -89,7 +90,7 @@ public sealed class MakingARelease
     [Fact]
     public async Task lets_the_manual_check_it_out_in_a_clone_without_tags()
     {
-        var steps = string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, "docs", "deployment.md"))
+        var steps = string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "install.md"))
             .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal)).TakeWhile(it => it.Length > 0));
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         await Run("bash", "deploy/release.sh", "0.3.0");

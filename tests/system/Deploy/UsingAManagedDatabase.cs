@@ -6,7 +6,7 @@ using Npgsql;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>
-/// The steps of docs/managed-database.md, with its statements and connection string: an ordinary role, 20 connections, and PgBouncer with a
+/// The steps of docs/operate/postgresql.md, with its statements and connection string: an ordinary role, 20 connections, and PgBouncer with a
 /// certificate that only the system's list of authorities vouches for.
 /// </summary>
 [Trait("Size", "long")]
@@ -15,7 +15,7 @@ public class UsingAManagedDatabase
     private const string PgBouncer = "/usr/sbin/pgbouncer";
 
     private static readonly string[] manual =
-        [.. File.ReadLines(Path.Combine(Repository.Root, "docs", "managed-database.md")).Select(it => it.Trim().Replace("…", "hemmelig"))];
+        [.. File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "postgresql.md")).Select(it => it.Trim().Replace("…", "hemmelig"))];
 
     private readonly string folder = Databases.Folder();
     private readonly int port = Ports.Take();

@@ -72,9 +72,9 @@ public class WatchingOver
     {
         var alerts = new DeploymentFile("observability/alerts.yaml").Document().Every("alert").Select(it => it.ToString()).ToList();
         var places = new DeploymentFile("observability/alerts.yaml").Document().Every("runbook").Select(it => it.ToString()).ToList();
-        var headings = File.ReadLines(Path.Combine(Repository.Root, "docs", "runbook.md")).Where(it => it.StartsWith('#'))
+        var headings = File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "runbook.md")).Where(it => it.StartsWith('#'))
             .Select(it =>
-                $"docs/runbook.md#{string.Concat(it.TrimStart('#').Trim().ToLowerInvariant().Where(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-')).Replace(' ', '-')}");
+                $"docs/operate/runbook.md#{string.Concat(it.TrimStart('#').Trim().ToLowerInvariant().Where(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-')).Replace(' ', '-')}");
 
         Assert.NotEmpty(alerts);
         Assert.Equal(alerts.Count, places.Count);

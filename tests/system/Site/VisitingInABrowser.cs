@@ -79,7 +79,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     [BrowserFact]
     public async Task finds_news_and_what_is_on_in_the_page_of_a_partner()
     {
-        var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "start", "organisations.md"));
+        var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "partners", "embed.md"));
         var snippet = HtmlBlock().Matches(guide)[^1].Groups["html"].Value.Replace("https://nettverk.example.org", site.Address, StringComparison.Ordinal);
         await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 800 } });
         var page = await context.NewPageAsync();

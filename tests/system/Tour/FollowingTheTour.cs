@@ -14,8 +14,8 @@ public class FollowingTheTour
         await using var database = await Databases.Fresh(kind);
         await using var server = await Server.On(database, "--demo-network", "--offline");
 
-        Assert.True(Lines.In("docs/tour.md").Count(it => it.Prints is not null) > 30);
-        Assert.Equal("", await Differences(server, "docs/tour.md"));
+        Assert.True(Lines.In("tests/system/Tour/tour.md").Count(it => it.Prints is not null) > 30);
+        Assert.Equal("", await Differences(server, "tests/system/Tour/tour.md"));
     }
 
     /// <summary>Each page has to work for somebody who has read none of the others.</summary>
@@ -25,7 +25,7 @@ public class FollowingTheTour
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--demo-network", "--offline");
         var pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
-            .Where(it => Path.GetFileName(it) != "tour.md" && Lines.In(it).Count > 0).Order(StringComparer.Ordinal).ToArray();
+            .Where(it => Lines.In(it).Count > 0).Order(StringComparer.Ordinal).ToArray();
 
         Assert.True(pages.Length >= 6);
         foreach (var page in pages)

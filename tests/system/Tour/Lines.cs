@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Tour;
 /// <summary>One statement of a text that is to be followed, and what the text says that it prints.</summary>
 internal sealed record Line(string Statement, string? Prints);
 
-/// <summary>The statements of docs/tour.md, and of the guides to begin with.</summary>
+/// <summary>The statements of tests/system/Tour/tour.md, and of the guides to begin with.</summary>
 internal static class Lines
 {
     private const string Mark = "  # → ";

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Waiting;
@@ -26,7 +27,7 @@ public partial class DocumentationFiles
         from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories)
         where Path.GetExtension(file) is ".cs" or ".sh" or ".sql" or ".yaml" or ".service" && !BuildOutput().IsMatch(file)
         from Match reference in Reference().Matches(File.ReadAllText(file))
-        where !Exists(Repository.Root, reference.Value, "")
+        where !Exists(Repository.Root, reference.Value, "") && !IsMovedSinceMigration(file, reference.Value)
         select $"{Path.GetRelativePath(Repository.Root, file)}: {reference.Value}");
 
     [Fact]
@@ -64,11 +65,27 @@ public partial class DocumentationFiles
             .Where(it => it.EndsWith("Words.cs", StringComparison.Ordinal) || it.EndsWith("Messages.cs", StringComparison.Ordinal))
             .Select(File.ReadAllText));
         Assert.Empty(
-            from page in new[] { "start/centres.md", "desk.md" }
+            from page in new[] { "concepts.md", "desk.md", "operate/mail.md", "privacy/README.md", "privacy/access.md" }
             from Match label in Label().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
             where !words.Contains($"\"{label.Groups["text"].Value}\"", StringComparison.Ordinal)
             select $"{page}: {label.Value}");
     }
+
+    [Fact]
+    public void have_the_same_addresses_in_a_build_from_windows()
+    {
+        var text = "# Updates\r\n\r\n[Files](files.md)"u8.ToArray();
+
+        var manual = Manual.Read([@"docs/api\updates.md", @"docs/api\files.md"], _ => new MemoryStream(text));
+
+        var page = manual["docs/api/updates.md"];
+        Assert.Equal(("/docs/manual/api/updates", "Updates"), (page.Address, page.Title));
+        Assert.Contains("/docs/manual/api/files", page.Html, StringComparison.Ordinal);
+    }
+
+    /// <summary>A released migration never changes, so its comments name pages by their old paths.</summary>
+    private static bool IsMovedSinceMigration(string file, string reference) =>
+        Path.GetExtension(file) == ".sql" && MovedPages.Find($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
 
     /// <param name="folder">The folder that the link is relative to.</param>
     /// <param name="link">A path, a heading, or both.</param>

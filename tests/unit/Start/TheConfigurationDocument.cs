@@ -8,7 +8,7 @@ public class TheConfigurationDocument
     [Fact]
     public async Task says_what_the_options_say_of_themselves()
     {
-        var file = Path.Combine(Repository.Root, "docs", "configuration.md");
+        var file = Path.Combine(Repository.Root, "docs", "reference", "configuration.md");
         if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1")
         {
             await File.WriteAllTextAsync(file, OptionsDocument.Markdown());

@@ -16,6 +16,12 @@ internal static class DocsEndpoints
 
     private static async Task Show(HttpContext http, DocumentationPages library)
     {
+        if (MovedPages.Find(http.Request.Path.Value!) is { } address)
+        {
+            http.Response.Redirect(address, permanent: true);
+            return;
+        }
+
         if (await library.Find(http.Request.Path.Value!, http.RequestAborted) is not { } page)
         {
             await GatewayProblems.RouteNotFound.ExecuteAsync(http);

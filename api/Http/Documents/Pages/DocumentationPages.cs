@@ -10,13 +10,7 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>All pages under <c>/docs</c>, rendered once from the OpenAPI document and the manual.</summary>
 internal sealed class DocumentationPages(DocumentEndpoint description) : ISingleton
 {
-    private static readonly (string Name, string For, string Says)[] guides =
-    [
-        ("centres", "Staff of a centre", "Write an update, invite other centres to co-publish it, and publish it together with those that accept."),
-        ("organisations", "Partner organisations",
-            "Show the centres' news and activities on a website, in a feed reader or in a calendar. You need no API key."),
-        ("integrators", "Integrators", "Write for a centre from another system, keep a copy of the public data, and receive webhooks."),
-    ];
+    private static readonly string[] readers = ["Everybody", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
 
     private volatile FrozenDictionary<string, Representation>? pages;
 
@@ -27,20 +21,24 @@ internal sealed class DocumentationPages(DocumentEndpoint description) : ISingle
     private static FrozenDictionary<string, Representation> Make(JsonElement document)
     {
         var chapters = Chapter.All(document);
-        var manual = Manual.Read();
-        (string, IReadOnlyList<(string, string)>)[] ways =
-        [
-            ("Guides", [("/docs", "Overview"), .. guides.Select(it => ($"/docs/start/{it.Name}", it.For)), ("/problems", "Problems")]),
-            .. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray())),
-            ("Manual", [.. manual.Where(it => it.Key.StartsWith("docs/api", StringComparison.Ordinal)).Select(it => (it.Value.Address, it.Value.Title))]),
-        ];
-        Representation Page(string address, string title, string main) => Of(Layout.Page(title, main, address, ways), "text/html; charset=utf-8");
+        (string, IReadOnlyList<(string, string)>) start =
+            ("Documentation", [("/docs", "API reference"), ("/docs/manual", "Manual"), ("/problems", "Errors")]);
+        (string, IReadOnlyList<(string, string)>)[] referenceMenu =
+            [start, .. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
+        (string, IReadOnlyList<(string, string)>)[] manualMenu =
+            [start, .. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray()))];
+        Representation Page(string address, string title, string main)
+        {
+            var menu = address.StartsWith("/docs/manual", StringComparison.Ordinal) ? manualMenu : referenceMenu;
+            return Of(Layout.Page(title, main, address, menu), "text/html; charset=utf-8");
+        }
+
         Dictionary<string, Representation> made = new(StringComparer.Ordinal)
         {
-            ["/docs"] = Page("/docs", "Recovery network API", DocsFrontPage.Of(document, chapters, guides, manual["docs/api/essentials.md"])),
+            ["/docs"] = Page("/docs", "Recovery network API", DocsFrontPage.Of(document, chapters)),
             ["/docs/style.css"] = Of(Resource("style.css"), "text/css; charset=utf-8"),
         };
-        foreach (var (address, title, html) in manual.Values)
+        foreach (var (address, title, html) in Manual.Pages.Values)
         {
             made[address] = Page(address, title, $"<div class=\"guide\">{html}</div>");
         }

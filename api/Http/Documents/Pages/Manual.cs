@@ -21,15 +21,31 @@ internal static partial class Manual
     private static readonly MarkdownPipeline pipeline =
         new MarkdownPipelineBuilder().UseAutoIdentifiers(AutoIdentifierOptions.GitHub).UsePipeTables().Build();
 
+    private static readonly Lazy<SortedDictionary<string, ManualPage>> embedded = new(() =>
+        Read(typeof(Manual).Assembly.GetManifestResourceNames(), it => typeof(Manual).Assembly.GetManifestResourceStream(it)!));
+
     /// <summary>All pages by the names of their files, such as <c>docs/api/updates.md</c>.</summary>
-    public static SortedDictionary<string, ManualPage> Read()
+    public static IReadOnlyDictionary<string, ManualPage> Pages => embedded.Value;
+
+    /// <summary>The pages under one heading of the manual's contents, in their order.</summary>
+    public static IEnumerable<ManualPage> PagesFor(string readers) =>
+        from part in Pages["docs/README.md"].Html.Split("<h2")
+        where part.Contains($">{readers}</h2>", StringComparison.Ordinal)
+        from Match item in ListedLink().Matches(part)
+        join page in Pages.Values on item.Groups["address"].Value equals page.Address
+        select page;
+
+    /// <summary>Renders those resources that are pages. A build on Windows has backslashes in their names.</summary>
+    public static SortedDictionary<string, ManualPage> Read(IEnumerable<string> resources, Func<string, Stream> open)
     {
-        var files = typeof(Manual).Assembly.GetManifestResourceNames().Where(it => it.StartsWith(Folder, StringComparison.Ordinal)).ToHashSet();
+        var resourceByFile = resources.Where(it => it.StartsWith(Folder, StringComparison.Ordinal))
+            .ToDictionary(it => it.Replace('\\', '/'));
+        var files = resourceByFile.Keys.ToHashSet();
         SortedDictionary<string, ManualPage> pages = new(StringComparer.Ordinal);
-        foreach (var file in files)
+        foreach (var (file, resource) in resourceByFile)
         {
-            using StreamReader reader = new(typeof(Manual).Assembly.GetManifestResourceStream(file)!);
-            var text = reader.ReadToEnd();
+            using StreamReader reader = new(open(resource));
+            var text = reader.ReadToEnd().ReplaceLineEndings("\n");
             var document = Markdown.Parse(text, pipeline);
             foreach (var link in document.Descendants<LinkInline>().Where(it => Relative().IsMatch(it.Url ?? "")).ToArray())
             {
@@ -55,12 +71,12 @@ internal static partial class Manual
         }
     }
 
-    /// <summary>Guides have shorter addresses than the rest.</summary>
-    private static string AddressOf(string file)
-    {
-        var name = file[Folder.Length..^".md".Length];
-        return name.StartsWith("start/", StringComparison.Ordinal) ? $"/docs/{name}" : $"/docs/manual/{name}";
-    }
+    /// <summary>A README has the address of its folder.</summary>
+    private static string AddressOf(string file) =>
+        $"/docs/manual/{file[Folder.Length..^".md".Length]}".Replace("/README", "", StringComparison.Ordinal);
+
+    [GeneratedRegex("""<li><a href="(?<address>[^"]+)">""")]
+    private static partial Regex ListedLink();
 
     /// <summary>Neither a complete URL nor a path of the server, nor a place on the same page.</summary>
     [GeneratedRegex(@"^(?![/#]|[a-z]+:)")]

@@ -8,7 +8,7 @@ using static NetworkBackend.Tests.Requests.ErasedStory;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as docs/operations.md says.</summary>
+/// <summary>What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as docs/privacy/erasure.md says.</summary>
 public class ErasingFromPostgresFiles
 {
     private static readonly DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));

@@ -91,7 +91,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         Delivered told = new("/", Field("webhook-id"), Field("webhook-timestamp"), Field("webhook-signature"), null, body, 0);
 
         Assert.Equal(1, told.SignedWith(WebhookRequests.ExampleSecret));
-        var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "start", "integrators.md"));
+        var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "webhooks.md"));
         Assert.All(
             [WebhookRequests.ExampleSecret, told.Id, told.Timestamp, told.Signature, System.Text.Encoding.UTF8.GetString(body)],
             it => Assert.Contains(it, guide, StringComparison.Ordinal));

@@ -5,7 +5,7 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway.Conventions;
 
-/// <summary>The conventions of docs/api.md, for all operations of the OpenAPI document.</summary>
+/// <summary>The conventions of docs/api/conventions.md, for all operations of the OpenAPI document.</summary>
 [Collection("gateway")]
 public class EveryOperation(RunningGateway gateway)
 {

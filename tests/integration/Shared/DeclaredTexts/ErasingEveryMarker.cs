@@ -12,10 +12,10 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.DeclaredTexts;
 
-/// <summary>A new text fails here until it is erased with what docs/requests.md says, or "What stays" lists it.</summary>
+/// <summary>A new text fails here until it is erased with what docs/privacy/requests.md says, or "What stays" lists it.</summary>
 public class ErasingEveryMarker
 {
-    /// <summary>The words of "What stays" in docs/operations.md, and the declared texts that they stand for.</summary>
+    /// <summary>The words of "What stays" in docs/privacy/erasure.md, and the declared texts that they stand for.</summary>
     private static readonly Dictionary<string, string[]> staying = new()
     {
         ["places of activities"] = ["ActivityProfile.place"],
@@ -38,7 +38,7 @@ public class ErasingEveryMarker
     [Fact]
     public void leaves_out_only_what_the_manual_lists()
     {
-        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "operations.md")).Split("### What stays")[1].Split("\n## ")[0];
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "privacy", "erasure.md")).Split("## What stays")[1].Split("\n## ")[0];
         Assert.All(staying.Keys, it => Assert.Contains(it, manual, StringComparison.Ordinal));
         Assert.Equal(
             staying.Values.SelectMany(it => it).Order(),

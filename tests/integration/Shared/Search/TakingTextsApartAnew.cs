@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>A database whose texts a program took apart that knew words otherwise (docs/adr/0020-search.md).</summary>
+/// <summary>A database whose texts a program took apart that knew words otherwise (ADR 20).</summary>
 public class TakingTextsApartAnew
 {
     private static readonly CancellationToken none = CancellationToken.None;

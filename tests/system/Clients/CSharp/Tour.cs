@@ -1,4 +1,4 @@
-// The tour in docs/tour.md, step by step, through a client that knows nothing but the API's description. Prints what the page says.
+// The tour in tests/system/Tour/tour.md, step by step, through a client that knows nothing but the API's description. Prints what the page says.
 //   dotnet tour.dll http://127.0.0.1:8080 "$(cat data/operator.key)"
 using System.Net;
 using System.Net.Http.Headers;

@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
-/// <summary>Runs the commands and programs of docs/start/integrators.md, with the built packages, outside the repository.</summary>
+/// <summary>Runs the commands and programs of docs/api/clients.md, with the built packages, outside the repository.</summary>
 [Collection("clients")]
 public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
 {
@@ -95,7 +95,7 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
     /// <summary>The code blocks from a heading on, with this test's server and port.</summary>
     private string[] Blocks(string heading, int port)
     {
-        var guide = new StringBuilder(File.ReadAllText(Path.Combine(Repository.Root, "docs", "start", "integrators.md")))
+        var guide = new StringBuilder(File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "clients.md")))
             .Replace("9000", $"{port}")
             .Replace("http://127.0.0.1:8081", sandbox.Server.Address.AbsoluteUri.TrimEnd('/'))
             .Replace("sandbox/operator.key", sandbox.Server.KeyFile)
