@@ -23,8 +23,12 @@ internal static partial class ApiConcepts
         AddPageCaches(services);
 
         // Created when they are first needed, not at the start: the texts are long.
-        return services.AddSingleton(_ => Operations).AddSingleton(_ => ApiReference.Texts with { Groups = ReferenceGroups.All });
+        return services.AddSingleton(_ => Operations)
+            .AddSingleton(_ => ApiReference.Texts with { Groups = ReferenceGroups.All, Rules = [.. AllRules()] });
     }
+
+    [AllValues]
+    private static partial IEnumerable<ApiRule> AllRules();
 
     [AllValues]
     private static partial IEnumerable<Operation> AllOperations();

@@ -31,7 +31,10 @@ internal static class OperationRules
         var method = context.Description.HttpMethod!;
         operation.OperationId = described.Name;
         operation.Deprecated = described.Deprecated is not null;
-        operation.Description = string.Join(' ', new[] { DescriptionOf(described), RequestCosts.Sentence(described) }.OfType<string>());
+        var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
+        var access = string.Join(' ', new[] { DescriptionOf(described), RequestCosts.Sentence(described) }.OfType<string>());
+        var rules = texts.Rules.Where(rule => rule.Operations.Any(it => it.Name == described.Name));
+        operation.Description = string.Join("\n\n", rules.Select(it => it.Text).Prepend(access));
         operation.Security = (described.Permission is null && !described.NeedsKey) || described.NeedsNoKey ? [new(), Secured(context.Document)]
             : [Secured(context.Document)];
         foreach (var body in metadata.OfType<DescribedBody>())
@@ -47,7 +50,6 @@ internal static class OperationRules
         }
 
         operation.Parameters ??= [];
-        var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
         DescribeIds(operation.Parameters, metadata.OfType<MethodInfo>().Single(), texts);
         foreach (var parameter in metadata.OfType<QueryParameter>().Select(Query).Concat(
             metadata.OfType<FieldParameter>().Select(it => Header(it.Name, it.Description)))

@@ -12,6 +12,9 @@ internal sealed record ReferenceTexts
     /// <summary>The chapters in their order.</summary>
     public IReadOnlyList<TagGroup> Groups { get; init; } = [];
 
+    /// <summary>The rules of operations; one can hold for several.</summary>
+    public IReadOnlyList<ApiRule> Rules { get; init; } = [];
+
     /// <summary>Descriptions of parameters in paths, by name, if the name alone does not explain them.</summary>
     public required IReadOnlyDictionary<string, string> Parameters { get; init; }
 
