@@ -10,7 +10,6 @@ public class WhatKnowsWhat
     private const string Silo = "NetworkBackend.Silo";
     private const string Api = "NetworkBackend.Api";
     private const string Grains = "NetworkBackend.Grains";
-    private const string Tests = "NetworkBackend.Tests";
 
     private static readonly Assembly api = typeof(StartOptions).Assembly;
     private static readonly Assembly grains = typeof(IAggregateDefinition<,>).Assembly;
