@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Architecture;
 
 namespace NetworkBackend.Tests.Gateway.Described;
@@ -18,7 +19,8 @@ internal sealed class Reachable
     private const BindingFlags Everything =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
-    private static readonly Assembly[] ours = [typeof(Problem).Assembly, typeof(IAggregateDefinition<,>).Assembly, typeof(GrainAccess).Assembly];
+    private static readonly Assembly[] ours =
+        [typeof(Problem).Assembly, typeof(IAggregateDefinition<,>).Assembly, typeof(GrainAccess).Assembly, typeof(TextRefusals).Assembly];
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of a refusal is no refusal.
