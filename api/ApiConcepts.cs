@@ -20,7 +20,6 @@ internal static partial class ApiConcepts
     {
         AddSingletons(services);
         AddExamples(services);
-        AddPageCaches(services);
 
         // Created when they are first needed, not at the start: the texts are long.
         return services.AddSingleton(_ => Operations)
@@ -39,15 +38,9 @@ internal static partial class ApiConcepts
     [ForEachImplementation(typeof(IExamples), nameof(AddExample))]
     private static partial void AddExamples(IServiceCollection services);
 
-    [ForEachImplementation(typeof(IPageCache), nameof(AddPageCache))]
-    private static partial void AddPageCaches(IServiceCollection services);
-
     private static void MapOne<T>(ApiRoutes routes) where T : IEndpoints => T.Map(routes);
 
     private static void AddSingleton<T>(IServiceCollection services) where T : class => services.AddSingleton<T>();
 
     private static void AddExample<T>(IServiceCollection services) where T : class, IExamples => services.AddSingleton<IExamples, T>();
-
-    private static void AddPageCache<T>(IServiceCollection services) where T : class, IPageCache =>
-        services.AddSingleton<IPageCache>(it => it.GetRequiredService<T>());
 }

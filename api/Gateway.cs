@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Desk;
 using NetworkBackend.Api.Files.Reading;
 using NetworkBackend.Api.Health;
@@ -38,8 +39,10 @@ internal static class Gateway
         if (whole)
         {
             services.AddHostedService<FeedDistributor>().AddHostedService<DoorCopyService>();
+            services.AddHostedService(it => it.GetRequiredService<CacheLease>());
         }
 
+        services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(it => new TokenReader(
             options.KnownIssuers, IssuersClient(), it.GetRequiredService<TimeProvider>(), it.GetRequiredService<ILoggerFactory>()));
@@ -106,8 +109,7 @@ internal static class Gateway
             return;
         }
 
-        ApiConcepts.Map(new(
-            Group(app, "/v1").AddEndpointFilter<BindingErrorFilter>(), Group(app, "").AddEndpointFilter<BindingErrorFilter>(), Group(app, "")));
+        ApiConcepts.Map(new(Filtered(Group(app, "/v1")), Filtered(Group(app, "")), Group(app, "")));
         app.MapProblemPages();
         app.MapSite();
         app.MapDesk();
@@ -140,6 +142,9 @@ internal static class Gateway
         // Disconnects clients that read more slowly. Kestrel allows more time after a fast start, on streams for hours; ClientTimeouts does not.
         kestrel.Limits.MinResponseDataRate = new(ClientTimeouts.Piece / options.Timeouts.ForAPiece.TotalSeconds, options.Timeouts.ForAPiece);
     }
+
+    private static RouteGroupBuilder Filtered(RouteGroupBuilder group) =>
+        group.AddEndpointFilter<BindingErrorFilter>().AddEndpointFilter(CachedOutputs.Filter);
 
     private static RouteGroupBuilder Group(WebApplication app, string prefix)
     {

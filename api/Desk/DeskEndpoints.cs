@@ -8,7 +8,6 @@ using NetworkBackend.Api.Http.Browsers;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Pictures;
-using NetworkBackend.Api.Site;
 using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
@@ -140,7 +139,6 @@ internal static partial class DeskEndpoints
 
         if (answer.RedirectTo is { } address)
         {
-            http.RequestServices.GetRequiredService<SiteVersion>().Forget();
             response.StatusCode = StatusCodes.Status303SeeOther;
             response.Headers.Location = BeyondAscii().Replace(LanguageCookie.Carry(http.Request, address), it => Uri.EscapeDataString(it.Value));
             return;

@@ -5,21 +5,16 @@ using NetworkBackend.Api.Http.Traces;
 namespace NetworkBackend.Api.Http;
 
 /// <summary>The first middleware: sets the trace id and the security headers, removes tracking parameters, and serves cached pages.</summary>
-internal sealed class EntryMiddleware(RequestDelegate next, IEnumerable<IPageCache> caches)
+internal sealed class EntryMiddleware(RequestDelegate next, IPageCache cache)
 {
-    private readonly IPageCache[] _caches = [.. caches];
-
     public Task InvokeAsync(HttpContext http)
     {
         TraceIds.Begin(http);
         SecurityHeaders.Write(http);
         TrackingParameters.Remove(http.Request);
-        foreach (var cache in _caches)
+        if (cache.TryServe(http) is { } served)
         {
-            if (cache.TryServe(http) is { } served)
-            {
-                return served;
-            }
+            return served;
         }
 
         return SecurityHeaders.IsPreflight(http.Request) ? SecurityHeaders.AnswerPreflight(http) : next(http);

@@ -89,10 +89,10 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         var page = (await renderer.Render<ActivityPage>(at, new ShownActivity(next, days.Value, doors, pictures.FirstOrDefault(), offering)))
             .RightUntilChange(doors.AsSpan());
 
-        // The cache follows public changes, and an unlisted activity has none.
+        // Never cached: a fast answer would show that somebody else has just opened the link.
         if (activity.IsUnlisted)
         {
-            return page with { RightUntil = at.Now };
+            return page with { RightUntil = DateTimeOffset.MinValue };
         }
 
         // Nobody can sign up from the beginning on.

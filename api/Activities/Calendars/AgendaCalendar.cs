@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
-using NetworkBackend.Api.Feeds.Syndication;
+using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
@@ -40,16 +40,22 @@ internal static class AgendaCalendar
     private static readonly Problem tooLarge = new(
         422, "agenda.too_large", "A calendar has at most 20,000 entries. Choose a place or some centres, or a shorter period with `from` and `to`.");
 
-    public static Task<FeedFile> Get(AgendaCalendarFilter filter, SelectedFiles files, IGrainFactory grains, HttpContext http) =>
-        files.Get(filter.Selection, http, async at =>
+    public static async Task<IResult> Get(
+        AgendaCalendarFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+    {
+        var at = await contexts.Of(filter.Selection, http);
+        if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
         {
-            var found = await Occurrences(AgendaSelection.Of(filter.Selection, at.Today), at.Today, grains, http.RequestAborted);
-            var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
-            CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh);
-            return found.Length > MostEntries
-                ? tooLarge
-                : FeedFile.Of(CalendarFile.Of(head, found.Select(it => EntryOf(it, at))), CalendarEndpoints.MediaType);
-        });
+            return problem;
+        }
+
+        var found = await Occurrences(AgendaSelection.Of(filter.Selection, at.Today), at.Today, grains, http.RequestAborted);
+        var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
+        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh);
+        return found.Length > MostEntries
+            ? tooLarge
+            : PreparedResponse.Of(CalendarFile.Of(head, found.Select(it => EntryOf(it, at))), CalendarEndpoints.MediaType);
+    }
 
     private static async Task<ImmutableArray<Occurrence>> Occurrences(
         AgendaSelection days, DateOnly today, IGrainFactory grains, CancellationToken cancellation)

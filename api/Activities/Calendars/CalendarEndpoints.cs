@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
@@ -29,10 +30,10 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").Under(Chapter);
-        group.MapMethods("/all.ics", Endpoints.Read, All).Is(CalendarOperations.GetCalendar).AnswersFile(MediaType);
+        group.MapMethods("/all.ics", Endpoints.Read, All).Is(CalendarOperations.GetCalendar).AnswersFile(MediaType).Cached();
         group.MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get).Is(SelectionOperations.GetAgendaCalendar).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre).Is(CalendarOperations.GetCalendarOfCentre).AnswersFile(MediaType);
-        group.MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork).Is(CalendarOperations.GetCalendarOfNetwork).AnswersFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre).Is(CalendarOperations.GetCalendarOfCentre).AnswersFile(MediaType).Cached();
+        group.MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork).Is(CalendarOperations.GetCalendarOfNetwork).AnswersFile(MediaType).Cached();
         group.MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity).Is(CalendarOperations.GetCalendarOfActivity).AnswersFile(MediaType);
         group.MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment).Is(CalendarOperations.GetAppointment).AnswersFile(MediaType);
     }

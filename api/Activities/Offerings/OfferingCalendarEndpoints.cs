@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Agendas;
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
@@ -23,7 +24,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     {
         var group = routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter);
         group.MapMethods("/offerings/{id}.ics", Endpoints.Read, Of).Is(OfferingOperations.GetCalendarOfOffering).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre).Is(OfferingOperations.GetCalendarOfOfferings).AnswersFile(MediaType);
+        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre).Is(OfferingOperations.GetCalendarOfOfferings).AnswersFile(MediaType).Cached();
     }
 
     private static async Task<FileResult> Of(OfferingId id, CalendarLanguage language, IGrainFactory grains, CancellationToken cancellation)

@@ -72,15 +72,14 @@ internal sealed partial class FeedDistributor(Topics topics, IGrainFactory grain
 
     private async Task Distribute(DueTopic due, CancellationToken cancellation)
     {
-        var file = await topics.Make(due.Address);
-        if (file is null || file.Problem is { Status: 404 })
+        if (await topics.Make(due.Address, cancellation) is not { } made)
         {
             await grains.Topic(due.Address).End(due.Address, cancellation);
         }
-        else if (file.Representation is { } made)
+        else
         {
             var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(made.Body);
-            _ = Hand(due.Address, new(file.Version ?? due.Version, Topics.HubOf(due.Address), made.MediaType, bytes));
+            _ = Hand(due.Address, new(due.Version, Topics.HubOf(due.Address), made.MediaType, bytes));
         }
     }
 

@@ -1,6 +1,6 @@
-using NetworkBackend.Api.Consultations;
-using NetworkBackend.Api.Feeds;
+using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Api.Feeds.Syndication;
+using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
@@ -14,17 +14,15 @@ namespace NetworkBackend.Api.Push;
 
 /// <summary>A feed document with support for WebSub.</summary>
 /// <param name="Address">The URL, as the subscriber wrote it.</param>
-/// <param name="Selected">The list and its selection.</param>
-/// <param name="Format">The format.</param>
-/// <param name="Request">A simulated request for the document.</param>
-internal sealed record Topic(string Address, SelectedList Selected, FeedFormat Format, HttpContext Request)
+/// <param name="Request">What that URL asks for.</param>
+internal sealed record Topic(string Address, FeedRequest Request)
 {
     /// <summary>The feed whose version grows when the document may have changed.</summary>
-    public FeedId Feed => Selected is { List.Feed: { } feed, Selection.IsByLocation: false } ? feed : SubscriptionRequest.AnyChange;
+    public FeedId Feed => Request is { List.Feed: { } feed, Selection.IsByLocation: false } ? feed : SubscriptionRequest.AnyChange;
 }
 
 /// <summary>Recognises the URLs of public feed documents, and renders them.</summary>
-internal sealed class Topics(FeedFiles files, ListFeeds lists, SelectionContexts contexts, IGrainFactory grains, IServiceScopeFactory scopes) : ISingleton
+internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISingleton
 {
     private const string Prefix = "/feeds/";
 
@@ -36,38 +34,32 @@ internal sealed class Topics(FeedFiles files, ListFeeds lists, SelectionContexts
     /// <summary>The document at a URL; null if it does not exist or does not support subscriptions.</summary>
     public async Task<Topic?> Find(string address)
     {
-        using var scope = scopes.CreateScope();
-        if (Read(address, scope.ServiceProvider) is not { Selected: var (list, selection) } topic)
+        if (Read(address) is not { Request: var request } topic || !await files.MayRead(request, Caller.Public, CancellationToken.None))
         {
             return null;
         }
 
-        var exists = list.Feed is not { } feed || await grains.FeedQueries.MayRead(Caller.Public, feed, CancellationToken.None);
-        return exists && !(await contexts.Of(selection, topic.Request)).UnknownIn(selection).Any() ? topic : null;
+        var at = await contexts.Of(request.Selection, request.Site, CancellationToken.None);
+        return at.UnknownIn(request.Selection).Any() ? null : topic;
     }
 
-    /// <summary>Renders the current document. Null if the feed no longer exists; contains a problem if it cannot be rendered now.</summary>
-    public async Task<FeedFile?> Make(string address)
+    /// <summary>Renders the current document; null if the feed no longer exists.</summary>
+    public async Task<Representation?> Make(string address, CancellationToken cancellation)
     {
-        using var scope = scopes.CreateScope();
-        if (Read(address, scope.ServiceProvider) is not var (_, (list, _), format, http))
+        if (Read(address) is not { } topic)
         {
             return null;
         }
 
-        return list switch
-        {
-            { Feed: { } feed } => await files.Find(feed, format, (await FeedFilter.BindAsync(http))!, http),
-            _ when list == PublicList.Agenda => await lists.Agenda((await AgendaFeedFilter.BindAsync(http))!, format, http),
-            _ => await lists.Responses((await ResponseListFilter.BindAsync(http))!, format, http),
-        };
+        var result = await files.Get(topic.Request, Caller.Public, cancellation);
+        return (result as PreparedResponse)?.Representation;
     }
 
     /// <summary>The URL of the hub for a document.</summary>
     public static string HubOf(string address) => $"{new Uri(address).GetLeftPart(UriPartial.Authority)}{HubEndpoints.Path}";
 
     /// <summary>Parses the URL. Feeds of members are excluded, because they need a credential.</summary>
-    private static Topic? Read(string address, IServiceProvider services)
+    private static Topic? Read(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri is not { Scheme: "http" or "https", Fragment: "" }
             || !uri.AbsolutePath.StartsWith(Prefix, StringComparison.Ordinal)
@@ -77,14 +69,13 @@ internal sealed class Topics(FeedFiles files, ListFeeds lists, SelectionContexts
             return null;
         }
 
-        DefaultHttpContext http = new() { RequestServices = services };
-        http.Request.Method = HttpMethods.Get;
-        (http.Request.Scheme, http.Request.Host, http.Request.Path, http.Request.QueryString) = (
-            uri.Scheme, new HostString(uri.Authority), uri.AbsolutePath, new(uri.Query));
-        http.MarkAsDelivery();
+        QueryReader query = new(uri.AbsolutePath, new QueryCollection(QueryHelpers.ParseQuery(uri.Query)));
+        var selection = query.Selection(selected.List.Rules);
+        var site = $"{uri.Scheme}://{new HostString(uri.Authority)}";
+        FeedRequest request = new(selected.List, selection, query.Page(), format, site) { IsForSubscribers = true };
 
         // Deliveries name the topic in a header, which takes neither spaces nor letters such as å.
         var escaped = address.All(it => it is > ' ' and <= '~' and not ('<' or '>')) ? address : uri.AbsoluteUri;
-        return new QueryReader(http).Page().Problem is null ? new(escaped, selected, format, http) : null;
+        return request.Page.Problem is null ? new(escaped, request) : null;
     }
 }

@@ -24,7 +24,7 @@ internal interface ISensitive;
 
 /// <summary>The result of an endpoint, a representation or a problem, with the headers that all responses need.</summary>
 /// <typeparam name="T">The response record.</typeparam>
-internal sealed record ApiResult<T> : IResult, IEndpointMetadataProvider where T : class
+internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataProvider where T : class
 {
     public T? Value { get; init; }
 
@@ -61,17 +61,23 @@ internal sealed record ApiResult<T> : IResult, IEndpointMetadataProvider where T
         return Problem is not null ? Problem.ExecuteAsync(http) : isRead ? Show(http, Value!) : Confirm(http, Value!);
     }
 
+    public PreparedResponse? Prepare() => Problem is null && Value is not ISensitive ? Serialise(Value!) : null;
+
     private static Task Show(HttpContext http, T value)
     {
-        var cache = value is ISensitive ? "no-store" : http.HasCredential() ? "private, no-cache" : "public, no-cache";
-        if (value is IPaged { Next: { } next })
-        {
-            http.Response.Headers.Link = $"<{next}>; rel=\"next\"";
-        }
+        var response = Serialise(value);
+        http.Response.Headers.Link = response.Links;
+        return value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http);
+    }
 
+    private static PreparedResponse Serialise(T value)
+    {
         var body = JsonSerializer.SerializeToUtf8Bytes(value, Json.Options);
         var tag = value is ITagged tagged ? tagged.Tag : EntityTag.Of(body);
-        return new Representation(body, "application/json", tag).Serve(http, cache);
+        return new(new Representation(body, "application/json", tag))
+        {
+            Links = value is IPaged { Next: { } next } ? $"<{next}>; rel=\"next\"" : null,
+        };
     }
 
     private Task Confirm(HttpContext http, T value)

@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.IO.Compression;
 using Microsoft.Extensions.Primitives;
-using Microsoft.Net.Http.Headers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Limits;
 
@@ -11,9 +9,6 @@ namespace NetworkBackend.Api.Http.Answers;
 /// <remarks>Thread-safe: concurrent compressions give the same bytes.</remarks>
 internal sealed class Representation(byte[] body, string contentType, EntityTag tag, CompressionLevel level = CompressionLevel.Fastest)
 {
-    private readonly StringValues modified;
-    private readonly DateTimeOffset? modifiedAt;
-
     public static readonly StringValues Vary = "Authorization, Acting-For, Accept-Encoding";
     private readonly Variant plain = new(body, null, tag);
     private readonly StringValues type = contentType;
@@ -27,11 +22,7 @@ internal sealed class Representation(byte[] body, string contentType, EntityTag 
     public string MediaType => contentType;
 
     /// <summary>When the content last changed, for clients that do not use <c>ETag</c>.</summary>
-    public DateTimeOffset? LastModified
-    {
-        init => (modifiedAt, modified) = (
-            value is { } at ? DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds()) : null, value?.ToString("R", CultureInfo.InvariantCulture));
-    }
+    public ModificationDate? LastModified { get; init; }
 
     /// <summary>Sends the bytes, or 304 if the client has them.</summary>
     public Task Serve(HttpContext http, StringValues cacheControl)
@@ -42,7 +33,7 @@ internal sealed class Representation(byte[] body, string contentType, EntityTag 
         var variant = Choose(ContentCodings.Choose(request.AcceptEncoding));
         headers.CacheControl = cacheControl;
         headers.Vary = Vary;
-        headers.LastModified = modified;
+        headers.LastModified = LastModified?.Header ?? default;
         var had = request.IfNoneMatch is { Count: > 0 } have ? variant.Is(have) ? variant.Tag : tag.Named(have) : IsAsOf(request.IfModifiedSince) ? variant.Tag
             : default;
         headers.ETag = had.Count > 0 ? had : variant.Tag; // a 304 names the client's version, which may have another coding
@@ -66,8 +57,7 @@ internal sealed class Representation(byte[] body, string contentType, EntityTag 
     /// <summary>
     /// Compares <c>If-Modified-Since</c>, which counts only without an <c>ETag</c> (RFC 9110, 13.1.3), in any of the three date formats (5.6.7).
     /// </summary>
-    private bool IsAsOf(StringValues ifModifiedSince) =>
-        modifiedAt is { } at && ifModifiedSince.Count == 1 && HeaderUtilities.TryParseDate(ifModifiedSince[0], out var since) && at <= since;
+    private bool IsAsOf(StringValues ifModifiedSince) => LastModified?.Matches(ifModifiedSince) == true;
 
     private Variant Choose(ContentCoding coding) => body.Length < ContentCodings.Smallest ? plain : coding switch
     {

@@ -7,13 +7,18 @@ using NetworkBackend.Ids;
 namespace NetworkBackend.Api.Http.Paging;
 
 /// <summary>Reads query parameters, remembers the filters for cursors, and collects all errors.</summary>
-internal sealed class QueryReader(HttpContext http)
+internal sealed class QueryReader(string path, IQueryCollection query)
 {
     /// <summary>The default maximum length of a text in characters.</summary>
     public const int Longest = 200;
 
     private readonly SortedDictionary<string, ImmutableArray<string>> errors = new(StringComparer.Ordinal);
     private readonly List<string> filter = [];
+
+    public QueryReader(HttpContext http)
+        : this(http.Request.Path.Value!, http.Request.Query)
+    {
+    }
 
     /// <summary>The problem with all errors; null if there are none.</summary>
     public Problem? Problem => errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
@@ -51,7 +56,7 @@ internal sealed class QueryReader(HttpContext http)
     }
 
     /// <summary>The values of a parameter, for a parser with rules of its own.</summary>
-    public IEnumerable<string?> Values(string name) => http.Request.Query[name];
+    public IEnumerable<string?> Values(string name) => query[name];
 
     /// <summary>Takes over what such a parser has read: the filters as <c>name=value</c>, and its errors by parameter.</summary>
     public void Add(IEnumerable<string> filters, IReadOnlyDictionary<string, string> wrong)
@@ -86,7 +91,6 @@ internal sealed class QueryReader(HttpContext http)
     /// <param name="largest">The largest limit.</param>
     public Page Page(string parameter = "cursor", int usual = Paging.Page.Usual, int largest = Paging.Page.Largest)
     {
-        var path = http.Request.Path.Value!;
         var limit = Limit(usual, largest);
         var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
         var cursor = One(parameter);
@@ -131,7 +135,7 @@ internal sealed class QueryReader(HttpContext http)
 
     private string? One(string name)
     {
-        var values = http.Request.Query[name];
+        var values = query[name];
         if (values.Count > 1)
         {
             errors[name] = ["must not be repeated"];

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Api.Feeds.Syndication;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
@@ -43,65 +41,25 @@ internal sealed class FeedEndpoints : IEndpoints
         FeedId.TryFrom(name, out var feed) && await reading.Read(feed, filter, http) is { } answer ? answer : NotFound;
 }
 
-/// <summary>Reads a page of a feed: from this gateway's copy, from the feed itself, or from the recorded older entries.</summary>
-internal sealed class FeedPageReader(FeedCopies copies, CachedFeedPages hot, FeedDocumentLimiter room, SelectionContexts contexts, IGrainFactory grains)
-    : ISingleton
+/// <summary>Reads a page of a feed, whole or selected.</summary>
+internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory grains) : ISingleton
 {
     /// <summary>The page or a problem; null if the feed does not exist or the caller may not read it.</summary>
     public async Task<IResult?> Read(FeedId feed, FeedFilter filter, HttpContext http)
     {
-        if (await copies.Find(http.Caller(), feed, http.RequestAborted) is not { } copy)
+        if (!await grains.FeedQueries.MayRead(http.Caller(), feed, http.RequestAborted))
         {
             return null;
         }
 
-        if (!filter.Selection.IsAll)
-        {
-            return await Selected(feed, filter, http);
-        }
-
-        var pages = await copy.Fresh(filter.Anew, http.RequestAborted);
-        if (pages.Find(filter.Key) is { } page)
-        {
-            hot.Remember(http, copy, filter.Key);
-            return new Served(page);
-        }
-
-        return await Older(feed, pages.Pinned, filter.Key, http.RequestAborted);
-    }
-
-    /// <summary>
-    /// A page of older entries, read from the database in one query. The positions of entries never change, so none is skipped or repeated between pages.
-    /// </summary>
-    private async Task<IResult> Older(FeedId feed, ImmutableArray<FeedEntry> pinned, PageKey key, CancellationToken cancellation)
-    {
-        var entries = await grains.FeedQueries.Page(feed, key.Before, key.Limit + 1, cancellation);
-        var shown = entries.AsSpan(0, Math.Min(key.Limit, entries.Length));
-        return new ApiResult<FeedPageResponse> { Value = FeedPageResponse.Of(feed, null, pinned, shown, key, entries.Length > key.Limit) };
-    }
-
-    /// <summary>A page of the selected entries, read from the database. Few clients ask for the same selection.</summary>
-    private async Task<IResult> Selected(FeedId feed, FeedFilter filter, HttpContext http)
-    {
-        if (SelectionContexts.UnknownToFeed(filter.Selection, await contexts.Of(filter.Selection, http)) is { } problem)
+        var selection = filter.Selection;
+        if (!selection.IsAll && SelectionContexts.UnknownToFeed(selection, await contexts.Of(selection, http)) is { } problem)
         {
             return problem;
         }
 
-        using var turn = await room.Enter(http);
-        if (turn is null)
-        {
-            return GatewayProblems.Overloaded;
-        }
-
-        var before = await filter.Before(feed, grains, http.RequestAborted);
-        var (entries, next) = await grains.FeedQueries.Select(feed, filter.Selection, before, filter.Page.Limit, http.RequestAborted);
-        var page = FeedPageResponse.Of(feed, version: null, pinned: [], entries.AsSpan(), filter.Key, hasMore: false);
-        return new ApiResult<FeedPageResponse> { Value = page with { Next = next is null ? null : filter.Page.Next(FeedFilter.KeyOf(next)) } };
-    }
-
-    private sealed class Served(FeedPage page) : IResult
-    {
-        public Task ExecuteAsync(HttpContext http) => page.Serve(http, http.HasCredential() ? "private, no-cache" : "public, no-cache");
+        var page = await grains.FeedQueries.Read(filter.QueryOf(feed), http.RequestAborted);
+        ApiResult<FeedPageResponse> result = FeedPageResponse.Of(feed, page, filter);
+        return result.Prepare()! with { Feed = feed.Value, Expires = DateTimeOffset.MaxValue };
     }
 }

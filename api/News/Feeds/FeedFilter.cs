@@ -3,7 +3,6 @@ using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
-using NetworkBackend.Api.Http.Positions;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds;
@@ -15,18 +14,9 @@ namespace NetworkBackend.Api.Feeds;
 /// <summary>The entries, page and language requested from a feed of news, in any format.</summary>
 /// <param name="Selection">The selected entries.</param>
 /// <param name="Page">The page.</param>
-/// <param name="Anew">True if the caller waits for a position (read your own writes), so that the copy may be too old.</param>
-internal sealed record FeedFilter(Selection Selection, Page Page, bool Anew) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem ?? (Page.After is not null && Place is null && Arrival is null ? GatewayProblems.CursorInvalid : null);
-
-    public string? Language => Selection.Language;
-
-    /// <summary>The selection and the limit in canonical order, including the question mark; empty for none.</summary>
-    public string Query => Page.Query;
-
-    /// <summary>The page of a whole feed.</summary>
-    public PageKey Key => new(Page.Limit, Language, Place ?? long.MaxValue);
 
     private long? Place => long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
@@ -35,8 +25,7 @@ internal sealed record FeedFilter(Selection Selection, Page Page, bool Anew) : I
     public static ValueTask<FeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var anew = http.Request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition);
-        return new(new FeedFilter(query.Selection(SelectionRules.News), query.Page(), anew));
+        return new(new FeedFilter(query.Selection(SelectionRules.News), query.Page()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -47,9 +36,13 @@ internal sealed record FeedFilter(Selection Selection, Page Page, bool Anew) : I
         builder.TakesPage();
     }
 
-    public static string KeyOf(UpdateCursor cursor) => TimeKey.Write(cursor.Dated, cursor.Id.Value);
+    public FeedQuery QueryOf(FeedId feed) => new(feed, Selection, Page.After is null ? null : new(Place, Arrival), Page.Limit);
 
-    /// <summary>Where a selection continues. Cursors from before 0.5.0 are places in a feed.</summary>
-    public async Task<UpdateCursor?> Before(FeedId feedOfPlace, IGrainFactory grains, CancellationToken cancellation) =>
-        Place is { } place ? await grains.FeedQueries.CursorAt(feedOfPlace, Selection, place, cancellation) : Arrival;
+    /// <summary>The path of the page after a cursor; null for none.</summary>
+    public string? PathAfter(FeedCursor? cursor) => cursor switch
+    {
+        { Arrival: { } arrival } => Page.Next(TimeKey.Write(arrival.Dated, arrival.Id.Value)),
+        { Place: { } place } => Page.Next(place.ToString(CultureInfo.InvariantCulture)),
+        _ => null,
+    };
 }

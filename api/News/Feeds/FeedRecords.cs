@@ -83,25 +83,18 @@ internal sealed record FeedEntryResponse(
 internal sealed record FeedPageResponse(
     FeedId Feed, long? Version, ImmutableArray<FeedEntryResponse> Pinned, ImmutableArray<FeedEntryResponse> Items, string? Next) : IPaged
 {
-    public static FeedPageResponse Of(FeedId feed, long? version, ImmutableArray<FeedEntry> pinned, ReadOnlySpan<FeedEntry> entries, PageKey key, bool hasMore)
+    public static FeedPageResponse Of(FeedId feed, FeedPage page, FeedFilter filter)
     {
-        var items = ImmutableArray.CreateBuilder<FeedEntryResponse>(entries.Length);
-        foreach (var entry in entries)
+        var language = filter.Selection.Language;
+        var pinned = page.Pinned.Select(it => FeedEntryResponse.Of(feed, it, language) with { PinnedUntil = it.PinnedUntil });
+        var items = page.Entries.Select(it => FeedEntryResponse.Of(feed, it, language));
+        if (filter.Selection.IsAll && language is not null)
         {
-            items.Add(FeedEntryResponse.Of(feed, entry, key.Language));
+            // The links of a whole feed name the language by its tag, however the request wrote it.
+            filter = filter with { Page = filter.Page with { Filter = $"lang={language}" } };
         }
 
-        var next = hasMore && entries.Length > 0 ? NextOf(feed, key, entries[^1].Place) : null;
-        ImmutableArray<FeedEntryResponse> top = key.IsFirst && !pinned.IsDefault
-            ? [.. pinned.Select(entry => FeedEntryResponse.Of(feed, entry, key.Language) with { PinnedUntil = entry.PinnedUntil })]
-            : [];
-        return new(feed, version, top, items.MoveToImmutable(), next);
-    }
-
-    private static string NextOf(FeedId feed, PageKey key, long place)
-    {
-        var page = new Page($"/v1/feeds/{feed}", key.Language is null ? "" : $"lang={key.Language}", key.Limit, null);
-        return page.Next(place.ToString(CultureInfo.InvariantCulture));
+        return new(feed, page.Version, [.. pinned], [.. items], filter.PathAfter(page.Next));
     }
 }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Documents;
@@ -59,7 +60,7 @@ internal sealed record WallCentreResponse(
 internal sealed class WallEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/wall").Under(FeedEndpoints.Chapter).MapMethods("", Endpoints.Read, Get).Is(FeedOperations.GetWall);
+        routes.V1.MapGroup("/wall").Under(FeedEndpoints.Chapter).MapMethods("", Endpoints.Read, Get).Is(FeedOperations.GetWall).Cached();
 
     private static async Task<ApiResult<WallResponse>> Get(WallFilter filter, IGrainFactory grains, CancellationToken cancellation) =>
         WallResponse.Of(await grains.FeedQueries.Wall(cancellation), filter.Language);

@@ -9,6 +9,7 @@ using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Consultations;
+using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Selections;
 
@@ -32,28 +33,39 @@ internal sealed record AgendaFeedFilter(Selection Selection, Page Page) : IBound
     }
 }
 
-/// <summary>Renders what is on next, and the submitted responses, for feed readers and the websites of partners.</summary>
-internal sealed class ListFeeds(SelectedFiles files, IGrainFactory grains) : ISingleton
+/// <summary>The queries for documents of lists other than news.</summary>
+internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
 {
-    public Task<FeedFile> Agenda(AgendaFeedFilter filter, FeedFormat format, HttpContext http) => files.Get(filter.Selection, http, async at =>
+    public async Task<FeedOutput> Agenda(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
-        var (selection, page) = filter;
-        var agenda = await grains.AgendaQueries.Read(AgendaSelection.NextOfEach(selection, at.Today), page.AfterOccurrence, page.Limit, http.RequestAborted);
+        var page = request.Page;
+        var wanted = AgendaSelection.NextOfEach(request.Selection, at.Today);
+        var agenda = await grains.AgendaQueries.Read(wanted, page.AfterOccurrence, page.Limit, cancellation);
         var items = agenda.Items.Select(it => ListedItem.Of(it, at));
-        if (format == FeedFormat.Rss)
+        if (request.Format == FeedFormat.Rss)
         {
             var elsewhere = AgendaItem.Elsewhere(at);
             items = items.DefaultIfEmpty(new("agenda", elsewhere.Title, elsewhere.Text, elsewhere.Address) { RssKey = elsewhere.Key });
         }
 
-        var title = at.TitleOf(at.Words.WhatHappensNext, selection);
-        return new ListDocument(PublicList.Agenda, title, at.Links.Offerings, at, page, new([.. items], page.NextOf(agenda))).In(format);
-    });
+        return OutputOf(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], page.NextOf(agenda)));
+    }
 
-    public Task<FeedFile> Responses(ResponseListFilter filter, FeedFormat format, HttpContext http) => files.Get(filter.Selection, http, async at =>
+    public async Task<FeedOutput> Responses(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
-        var items = await filter.Read(grains, it => ListedItem.Of(it, at), http.RequestAborted);
-        var title = at.TitleOf(at.Words.Responses, filter.Selection);
-        return new ListDocument(PublicList.Responses, title, at.Links.Responses, at, filter.Page, items).In(format);
-    });
+        ResponseListFilter filter = new(request.Selection, request.Page);
+        var items = await filter.Read(grains, it => ListedItem.Of(it, at), cancellation);
+        return OutputOf(request, at, at.Words.Responses, at.Links.Responses, items);
+    }
+
+    /// <summary>Visitors follow the path of the home page, so it is that of the whole list, without the selection.</summary>
+    private static FeedOutput OutputOf(FeedRequest request, SiteContext at, string name, string home, ListResponse<ListedItem> page)
+    {
+        var entries = page.Items.Select(it => FeedOutputEntry.Of(it, request));
+        return new(request, at.TitleOf(name, request.Selection), [.. entries], page.Next)
+        {
+            Home = at.Host + home,
+            Author = at.SiteName,
+        };
+    }
 }

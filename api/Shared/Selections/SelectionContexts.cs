@@ -11,9 +11,12 @@ namespace NetworkBackend.Api.Selections;
 /// <summary>Gives the names and words for showing a selection, and refuses one that names something that does not exist.</summary>
 internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider clock) : ISingleton
 {
-    public Task<SiteContext> Of(Selection selection, HttpContext http) => directory.WithNames(
-        new(SiteWords.In(selection.Language ?? "nb"), FeedAddresses.Of(http.Request).Site, "/", clock.GetUtcNow()) { TextLanguage = selection.Language },
-        http.RequestAborted);
+    public Task<SiteContext> Of(Selection selection, HttpContext http) =>
+        Of(selection, FeedAddresses.Of(http.Request).Site, http.RequestAborted);
+
+    public Task<SiteContext> Of(Selection selection, string site, CancellationToken cancellation) => directory.WithNames(
+        new(SiteWords.In(selection.Language ?? "nb"), site, "/", clock.GetUtcNow()) { TextLanguage = selection.Language },
+        cancellation);
 
     /// <summary>For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.</summary>
     public async Task<Problem?> UnknownLocation(Selection selection, HttpContext http) =>

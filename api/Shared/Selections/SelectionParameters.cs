@@ -1,3 +1,4 @@
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Feeds;
@@ -6,7 +7,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Selections;
 
-/// <summary>Binds and documents the parameters of a selection, the same for every list.</summary>
+/// <summary>Binds and documents the parameters of a selection, the same for every list. All these lists are cached.</summary>
 internal static class SelectionParameters
 {
     private const int LongestIds = SelectionReader.MostValues * 65;
@@ -25,6 +26,7 @@ internal static class SelectionParameters
     /// <param name="notes">Sentences about parameters that hold for this list only.</param>
     public static void TakesSelection(this EndpointBuilder builder, SelectionRules rules, string dated, params (string Name, string Text)[] notes)
     {
+        builder.Metadata.Add(new CachedOutput());
         foreach (var parameter in rules.Parameters.Select(it => Described(it, rules, dated)))
         {
             var sentences = notes.Where(it => it.Name == parameter.Name).Select(it => it.Text).Prepend(parameter.Description);

@@ -1,3 +1,4 @@
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
@@ -19,7 +20,7 @@ internal sealed record TagResponse(string Tag, bool Suggested, int Updates, int 
 internal sealed class TagEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/tags").Under(TopicEndpoints.Chapter).MapMethods("", Endpoints.Read, List).Is(SelectionOperations.ListTags);
+        routes.V1.MapGroup("/tags").Under(TopicEndpoints.Chapter).MapMethods("", Endpoints.Read, List).Is(SelectionOperations.ListTags).Cached();
 
     private static async Task<ApiResult<ListResponse<TagResponse>>> List(Page page, IGrainFactory grains, CancellationToken cancellation) =>
         page.Of(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);

@@ -12,7 +12,7 @@ namespace NetworkBackend.Feeds;
 [Alias("feed"), GrainKey<FeedId>('f')]
 public interface IFeedGrain : IActsWhenDue
 {
-    /// <summary>The number of newest entries that a feed caches; also the maximum page size.</summary>
+    /// <summary>The number of newest entries in a window; also the maximum page size.</summary>
     const int WindowSize = 100;
 
     /// <summary>The maximum number of pinned entries.</summary>
@@ -50,6 +50,7 @@ public interface IFeedGrain : IActsWhenDue
     /// <summary>
     /// Long-polls for changes on behalf of a gateway that caches the feed, for at most half a <see cref="Lease"/>. The call confirms that the gateway serves no
     /// version older than <paramref name="known"/>, or none at all if that is negative; <see cref="Hear"/> waits for this confirmation.
+    /// The gateways of this release use <see cref="Changes.IPublicVersionGrain"/> instead.
     /// </summary>
     [Alias("follow"), AlwaysInterleave] Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation);
 
@@ -57,12 +58,15 @@ public interface IFeedGrain : IActsWhenDue
     [Alias("leave"), AlwaysInterleave] Task Leave(string gateway, CancellationToken cancellation);
 }
 
-/// <summary>Queries feeds beyond the entries that their grains cache. Stateless; any key works.</summary>
+/// <summary>Reads feeds. Stateless; any key works.</summary>
 [Alias("feed-queries"), GrainKey('q', "feeds")]
 public interface IFeedQueries : IGrainWithStringKey
 {
     /// <summary>The number of joint entries on the front page.</summary>
     const int JointOnWall = 10;
+
+    /// <summary>Returns a page of a feed, whole or selected.</summary>
+    [Alias("read")] Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation);
 
     /// <summary>Returns entries with a place below <paramref name="before"/>, newest first, at most <paramref name="limit"/>.</summary>
     [Alias("page")] Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -114,6 +115,13 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         .. SearchDocument.Rows($"activity/a:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
         .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
     ];
+
+    /// <summary>Sign-ups come by the thousand, and must not depend on other gateways.</summary>
+    public bool WaitsForGateways(Caller by, ImmutableArray<ActivityEvent> changes)
+    {
+        var changesSeatsOnly = !changes.IsEmpty && changes.All(it => it is Registered or SeatsChanged);
+        return by.Role != Role.None && !changesSeatsOnly;
+    }
 
     public bool HasOutbox => true;
 

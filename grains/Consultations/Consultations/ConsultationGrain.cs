@@ -236,7 +236,6 @@ internal sealed partial class ConsultationGrain(
     protected override void WhenRecorded(AppendExtras extras)
     {
         texts.Keep(extras.Texts);
-        texts.Forget(Journal.Durable.State.Response.Redacted);
         base.WhenRecorded(extras);
     }
 

@@ -8,7 +8,7 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Consultations;
 
 /// <summary>Reads the texts of the response whose grain it is created for. One instance per activation.</summary>
-internal sealed class ResponseTexts(IEventStore store, IGrainContext context) : IScoped
+internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, ConsultationEvent> journal) : IScoped
 {
     private readonly TextCache _texts = new(store);
 
@@ -77,16 +77,15 @@ internal sealed class ResponseTexts(IEventStore store, IGrainContext context) : 
     /// <inheritdoc cref="TextCache.Keep"/>
     public void Keep(ImmutableArray<StoredText> texts) => _texts.Keep(texts);
 
-    /// <inheritdoc cref="TextCache.Forget"/>
-    public void Forget(ImmutableHashSet<string> redacted) => _texts.Forget(redacted);
-
     /// <summary>A text; empty if it was redacted.</summary>
     public async Task<string> Body(string stored, CancellationToken cancellation) => (await Bodies([stored], cancellation))[stored];
 
     /// <summary>Several texts; redacted ones are empty.</summary>
     public async Task<ImmutableDictionary<string, string>> Bodies(ImmutableArray<string> stored, CancellationToken cancellation)
     {
-        var texts = await _texts.Read(context.GrainId.ToString(), stored, cancellation);
+        // Gateways render pages again before the command that redacts has returned.
+        _texts.Forget(journal.Durable.State.Response.Redacted);
+        var texts = await _texts.Read(journal.Stream, stored, cancellation);
         return stored.ToImmutableDictionary(it => it, it => texts.GetValueOrDefault(it)?.Body ?? "");
     }
 }

@@ -184,17 +184,18 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     public async Task<ImmutableArray<DueTopic>> Due(int limit, CancellationToken cancellation)
     {
         var (any, version) = (SubscriptionRequest.AnyChange.Value, await VersionOfEverything(cancellation));
+        var names = await VersionOfNames(cancellation);
         var changed = await readModel.Query(
             $"""
             SELECT topic, version FROM (
-              SELECT t.topic, t.version AS known, CASE WHEN t.feed = {any} THEN {version} ELSE COALESCE(f.version, 0) END AS version
+              SELECT t.topic, t.version AS known, CASE WHEN t.feed = {any} THEN {version} ELSE COALESCE(f.version, 0) + {names} END AS version
               FROM push_topic t LEFT JOIN feed_row f ON f.id = t.feed) v
             WHERE known < version ORDER BY version - known DESC, topic LIMIT {(long)limit}
             """,
             row => Topic(row, true), cancellation);
         var due = await readModel.Query(
             $"""
-            SELECT t.topic, COALESCE(f.version, t.version) AS version
+            SELECT t.topic, COALESCE(f.version + {names}, t.version) AS version
             FROM (SELECT s.topic, min(s.failures) AS failures, min(s.next) AS next FROM push_subscription s WHERE s.next <= {clock.Now()} GROUP BY s.topic) o
             JOIN push_topic t ON t.topic = o.topic LEFT JOIN feed_row f ON f.id = t.feed
             ORDER BY o.failures, o.next, t.topic LIMIT {(long)limit}
@@ -226,6 +227,19 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     {
         var last = await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation);
         return last.FirstOrDefault() + (clock.Now().UtcTicks / (15 * TimeSpan.TicksPerMinute));
+    }
+
+    /// <summary>A number that grows when a name may have changed. Feeds show names, and have no event for them.</summary>
+    private async Task<long> VersionOfNames(CancellationToken cancellation)
+    {
+        var last = await readModel.Query(
+            $"""
+            SELECT MAX(seq) AS seq FROM change WHERE type = 'centre.changed'
+            UNION ALL SELECT MAX(seq) FROM change WHERE type = 'member.changed'
+            UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed'
+            """,
+            row => row.LongOrNull("seq"), cancellation);
+        return last.Max() ?? 0;
     }
 
     private static DueTopic Topic(IRow row, bool isChanged) => new(row.Text("topic"), row.Long("version"), isChanged);

@@ -8,7 +8,9 @@ namespace NetworkBackend.Webhooks;
 /// Creates a delivery for each change and matching webhook, finds webhooks with due deliveries, and deletes old ones. <see cref="DeliveryLog"/> records the
 /// results.
 /// </summary>
-internal sealed class DeliveryFanout(IEventStore store, IReadModel readModel, SelectedDeliveries selected, TimeProvider clock) : ISingleton
+internal sealed class DeliveryFanout(
+    IEventStore store, IReadModel readModel, SelectedDeliveries selected, CommitAnnouncer announcer, TimeProvider clock)
+    : ISingleton
 {
     /// <summary>The name of the stored position in the list of changes.</summary>
     public const string Changes = "changes";
@@ -50,6 +52,8 @@ internal sealed class DeliveryFanout(IEventStore store, IReadModel readModel, Se
             return false;
         }
 
+        // Receivers read at once, and the writer may still be waiting for gateways, or have crashed.
+        await announcer.Announce(next[^1]);
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
 
         // Repeating this adds nothing.
@@ -76,6 +80,7 @@ internal sealed class DeliveryFanout(IEventStore store, IReadModel readModel, Se
             return false;
         }
 
+        await announcer.Announce(next[^1]);
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
         await Write(
             cancellation,

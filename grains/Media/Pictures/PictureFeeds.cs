@@ -8,8 +8,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Pictures;
 
 /// <summary>
-/// Records a change of a picture together with the entries of feeds that show it, because feeds and gateways cache them with the description. Returns when no
-/// gateway serves the old ones.
+/// Records a change of a picture together with the entries of feeds that show it, so that subscribers and event streams get it.
 /// </summary>
 internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IScoped
 {
@@ -26,7 +25,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             var outcome = await journal.Record(command, it => With(decide(it), shown), extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.HaveShown(it.Feed, it.Update, outcome.Position)));
+                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.WakeWatchers(it.Feed, outcome.Position)));
             }
 
             if (outcome.Refusal?.Code != FeedDefinition.NoSuchEntry || attempts == 1)

@@ -8,7 +8,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds;
 
-/// <summary>Reads a feed's entries from the read model, with the texts of their updates. Withdrawn updates are left out.</summary>
+/// <summary>The one reader of a feed's entries, with or without bodies. Withdrawn updates are left out.</summary>
 internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 {
     private const string Columns = $"""
@@ -17,10 +17,22 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
           {StoredPictures.Columns}
         """;
 
-    private const string Entries = """
-        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, (e.gone OR u.state <> 'published') AS away, u.owner, u.published, u.revised, u.others, u.topics, u.tags, e.pinned_until, u.imported_from, u.picture
-        FROM feed_entry e JOIN update_row u ON u.id = e.update_id
+    private const string Bodies = """
+        , e.returned AS returned, c.body AS body,
+          (SELECT l.body FROM content l WHERE l.stream = 'update/u:' || e.update_id AND l.hash = e.link_hash AND NOT l.redacted) AS via,
+          (SELECT a.body FROM content a WHERE a.stream = 'update/u:' || e.update_id AND a.hash = e.attached AND NOT a.redacted) AS attached,
+          (SELECT j.at FROM journal j WHERE j.stream = 'feed/f:' || @p0 AND j.version = e.place) AS joined
         """;
+
+    /// <summary>SQLite keeps the order of a cross join. Without statistics, it would begin with all published updates.</summary>
+    private const string Entries = """
+        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, (e.gone OR u.state <> 'published') AS away, u.owner, u.published, u.revised, u.others, u.topics, u.tags, e.pinned_until, u.imported_from, u.picture,
+          e.returned, u.link_hash, u.attached
+        FROM feed_entry e CROSS JOIN update_row u WHERE u.id = e.update_id AND e.feed = @p0
+        """;
+
+    private const string Present = $"{Entries} AND NOT e.gone AND u.state = 'published'";
+    private const string NewestFirst = "ORDER BY e.stands DESC, e.place DESC";
 
     private const string Texts = """
         LEFT JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
@@ -56,31 +68,72 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>Updates that were published within this time are sorted as in the feed.</summary>
     private static readonly TimeSpan atOnce = TimeSpan.FromSeconds(1);
 
+    /// <summary>Entries below a position, newest first, without bodies.</summary>
+    public async Task<ImmutableArray<FeedEntry>> Below(FeedId feed, long place, int limit, CancellationToken cancellation) =>
+        [.. (await Below(feed, place, limit, withBodies: false, cancellation)).Select(it => it.Entry)];
+
     /// <summary>Entries below a position, newest first.</summary>
-    public async Task<ImmutableArray<FeedEntry>> Below(FeedId feed, long place, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryRow>> Below(
+        FeedId feed, long place, int limit, bool withBodies, CancellationToken cancellation)
     {
-        var entries = await Read(
-            new($"""
-                {Columns} FROM ({Entries} WHERE e.feed = @p0 AND NOT e.gone AND u.state = 'published' AND (e.stands, e.place) < (@p1, @p2) ORDER BY e.stands DESC, e.place DESC LIMIT @p3) e {Texts}
-                """,
-                [feed.Value, await Stands(readModel, feed, place, cancellation), place, (long)limit]),
-            cancellation);
-        return [.. entries.Select(it => it.Entry)];
+        var stands = await Stands(readModel, feed, place, cancellation);
+        Statement wanted = new(
+            $"{Present} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3", [feed.Value, stands, place, (long)limit]);
+        return await Read(wanted, withBodies, cancellation);
     }
 
     /// <summary>The entries of these updates, in their order.</summary>
-    public async Task<ImmutableArray<FeedEntry>> Of(FeedId feed, ImmutableArray<UpdateId> updates, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryRow>> Of(
+        FeedId feed, ImmutableArray<UpdateId> updates, bool withBodies, CancellationToken cancellation)
     {
-        var wanted = Statements.In($"{Entries} WHERE e.feed = @p0 AND e.update_id IN", updates.Select(it => it.Value), feed.Value);
-        var entries = updates.IsEmpty ? [] : await Read(new($"{Columns} FROM ({wanted.Sql} LIMIT {updates.Length}) e {Texts}", wanted.Values), cancellation);
-        return [.. entries.Where(it => !it.IsAway).Select(it => it.Entry).OrderBy(it => updates.IndexOf(it.Update))];
+        if (updates.IsEmpty)
+        {
+            return [];
+        }
+
+        // The limit keeps the databases from walking the whole feed for the sake of its order.
+        var wanted = Statements.In($"{Entries} AND e.update_id IN", updates.Select(it => it.Value), feed.Value);
+        var rows = await Read(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
+        return [.. rows.Where(it => !it.IsAway).OrderBy(it => updates.IndexOf(it.Entry.Update))];
     }
+
+    /// <summary>The newest and the pinned entries, exactly as of one version.</summary>
+    public async Task<FeedWindow> Window(FeedId feed, int limit, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            {Columns}, r.version AS feed_version, r.count AS feed_count
+            FROM (SELECT version, count FROM feed_row WHERE id = @p0) r LEFT JOIN (
+              SELECT * FROM ({Present} {NewestFirst} LIMIT @p1) newest
+              UNION SELECT * FROM ({Present} AND e.pinned_until IS NOT NULL {NewestFirst} LIMIT @p2) pinned) e ON TRUE
+            {Texts}
+            """;
+        var rows = await readModel.Query(
+            new Statement(Sql, [feed.Value, limit + 1L, (long)IFeedGrain.MostPins]),
+            row => (
+                Version: row.Long("feed_version"),
+                Count: row.Long("feed_count"),
+                Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)),
+            cancellation);
+        var entries = Merged(rows.Select(it => it.Variant).OfType<EntryRow>()).Select(it => it.Entry).ToArray();
+        var (version, count, _) = rows.FirstOrDefault();
+        var pinned = entries.Where(it => it.PinnedUntil is not null);
+        return new(version, count, [.. entries.Take(limit)], IsWhole: entries.Length <= limit, [.. pinned]);
+    }
+
+    /// <summary>The places of the newest entries, newest first.</summary>
+    public Task<ImmutableArray<long>> NewestPlaces(FeedId feed, long limit, CancellationToken cancellation) => readModel.Query(
+        $"SELECT place FROM feed_entry WHERE feed = {feed.Value} AND NOT gone ORDER BY stands DESC, place DESC LIMIT {limit}",
+        row => row.Long("place"), cancellation);
+
+    /// <summary>The update that joined a feed at a place; null if none did.</summary>
+    public async Task<UpdateId?> JoinedAt(FeedId feed, long place, CancellationToken cancellation) =>
+        (await EventAt(readModel, feed, place, cancellation) as EntryJoined)?.Update;
 
     /// <summary>
     /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new position, and then only the event log has the
     /// old one.
     /// </summary>
-    public static async Task<long> Stands(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
+    private static async Task<long> Stands(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
     {
         if (place == long.MaxValue)
         {
@@ -89,44 +142,24 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
         var there = await readModel.Query(
             $"SELECT stands FROM feed_entry WHERE feed = {feed.Value} AND place = {place}", row => row.Long("stands"), cancellation);
-        return there.IsEmpty ? await Stood(readModel, feed, place, cancellation) : there[0];
+        if (there is [var stands])
+        {
+            return stands;
+        }
+
+        var joined = await EventAt(readModel, feed, place, cancellation) as EntryJoined;
+        return joined?.Stands ?? Standing.Of(place);
     }
 
     /// <summary>The name of a feed's stream in the event log.</summary>
     public static string Stream(FeedId feed) => $"feed/{GrainAccess.Key('f', feed.Value)}";
 
-    /// <summary>Pinned entries, newest first.</summary>
-    public async Task<ImmutableArray<FeedEntry>> Pinned(FeedId feed, CancellationToken cancellation)
+    /// <summary>Entries that changed after a version of the feed, in the order of the changes, also those that left.</summary>
+    public async Task<ImmutableArray<EntryRow>> ChangedSince(FeedId feed, long version, int limit, CancellationToken cancellation)
     {
-        var entries = await Read(
-            new($"{Columns} FROM ({Entries} WHERE e.feed = @p0 AND e.pinned_until IS NOT NULL AND NOT e.gone AND u.state = 'published' ORDER BY e.stands DESC, e.place DESC) e {Texts}", [feed.Value]),
-            cancellation);
-        return [.. entries.Select(it => it.Entry)];
-    }
-
-    /// <summary>Entries that changed after a version of the feed, in the order of the changes. <c>IsAway</c> marks those that left.</summary>
-    public async Task<ImmutableArray<(FeedEntry Entry, bool IsAway)>> ChangedSince(FeedId feed, long version, int limit, CancellationToken cancellation)
-    {
-        var changed = await Read(
-            new($"{Columns} FROM ({Entries} WHERE e.feed = @p0 AND e.seq > @p1 ORDER BY e.seq LIMIT @p2) e {Texts}", [feed.Value, version, (long)limit]),
-            cancellation);
+        Statement wanted = new($"{Entries} AND e.seq > @p1 ORDER BY e.seq LIMIT @p2", [feed.Value, version, (long)limit]);
+        var changed = await Read(wanted, withBodies: false, cancellation);
         return [.. changed.OrderBy(it => it.Entry.Seq)];
-    }
-
-    /// <summary>The same with the number of entries in the feed and the end of the event log, from one query; both 0 if nothing changed.</summary>
-    public async Task<(ImmutableArray<(FeedEntry Entry, bool IsAway)> Changed, long Count, long Position)> News(
-        FeedId feed, long version, int limit, CancellationToken cancellation)
-    {
-        var (count, position) = (0L, 0L);
-        var changed = await Read(
-            new(
-                $"""
-                {Columns}, (SELECT r.count FROM feed_row r WHERE r.id = @p0) AS entries, (SELECT h.position FROM journal_head h WHERE h.one = 1) AS position
-                FROM ({Entries} WHERE e.feed = @p0 AND e.seq > @p1 ORDER BY e.seq LIMIT @p2) e {Texts}
-                """,
-                [feed.Value, version, (long)limit]),
-            cancellation, row => (count, position) = (row.Long("entries"), row.Long("position")));
-        return ([.. changed.OrderBy(it => it.Entry.Seq)], count, position);
     }
 
     /// <summary>Every centre by id, with the newest entry of its feed if there is one.</summary>
@@ -181,12 +214,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     public async Task<long> StandsSince(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
         Standing.Of(await VersionAt(feed, published, cancellation), published);
 
-    private static async Task<long> Stood(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
+    private static async Task<FeedEvent?> EventAt(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
     {
         var recorded = await readModel.Query(
             $"SELECT type, payload FROM journal WHERE stream = {Stream(feed)} AND version = {place}",
             row => EventJson<FeedEvent>.Read(row.Text("type"), row.Text("payload")), cancellation);
-        return recorded is [EntryJoined { Stands: { } stands }] ? stands : Standing.Of(place);
+        return recorded.SingleOrDefault();
     }
 
     /// <summary>The version of a feed at a time, by binary search in its event log.</summary>
@@ -203,22 +236,25 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return then;
     }
 
-    private async Task<ImmutableArray<(FeedEntry Entry, bool IsAway)>> Read(Statement query, CancellationToken cancellation, Action<IRow>? look = null)
+    private async Task<ImmutableArray<EntryRow>> Read(Statement wanted, bool withBodies, CancellationToken cancellation)
     {
-        var rows = await readModel.Query(
-            query,
-            row =>
-            {
-                look?.Invoke(row);
-                return (Entry: Entry(row), IsAway: row.Bool("away"), Text: TextOf(row));
-            },
-            cancellation);
-        return
-        [
-            .. rows.GroupBy(it => it.Entry.Update)
-                .Select(it => (it.First().Entry with { Texts = [.. it.Select(row => row.Text).OfType<EntryText>()] }, it.First().IsAway)),
-        ];
+        var query = wanted with { Sql = $"{Columns}{(withBodies ? Bodies : "")} FROM ({wanted.Sql}) e {Texts}" };
+        var variants = await readModel.Query(query, row => VariantOf(row, withBodies), cancellation);
+        return [.. Merged(variants)];
     }
+
+    /// <summary>The database has a row for each language of an entry.</summary>
+    private static IEnumerable<EntryRow> Merged(IEnumerable<EntryRow> variants) =>
+        variants.GroupBy(it => it.Entry.Update).Select(group => group.Aggregate((entry, next) => entry with
+        {
+            Entry = entry.Entry with { Texts = entry.Entry.Texts.AddRange(next.Entry.Texts) },
+            Body = entry.Body is { } body ? body with { Texts = body.Texts.AddRange(next.Body!.Texts) } : null,
+        }));
+
+    private static EntryRow VariantOf(IRow row, bool withBodies) => new(
+        Entry(row) with { Texts = TextOf(row) is { } text ? [text] : [] },
+        IsAway: row.Bool("away"),
+        withBodies ? EntryBody.Of(row) : null);
 
     private static FeedEntry Entry(IRow row)
     {

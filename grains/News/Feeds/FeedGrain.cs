@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
+using NetworkBackend.Changes;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -21,26 +22,32 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
 }
 
 /// <summary>
-/// Returns the entries of a feed and notifies gateways of changes, which are recorded together with the updates. Reentrant, so that long polls do not block
-/// other calls.
+/// Pins entries, and wakes the readers of event streams. Other changes are recorded together with the updates.
+/// Reentrant, so that long polls do not block other calls.
 /// </summary>
 [GrainType("feed"), Reentrant, OnOldestSilo]
-internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNewest newest, FeedServices around) : Grain, IFeedGrain
+internal sealed class FeedGrain(
+    FeedPinning pinning, FeedEntries entries, WatchedFeeds watched, CommitAnnouncer announcer, FeedServices around)
+    : Grain, IFeedGrain
 {
     private static readonly TimeSpan WatchFor = TimeSpan.FromSeconds(20);
 
     /// <summary>Short enough for two consecutive calls within a lease.</summary>
     private static readonly TimeSpan FollowFor = IFeedGrain.Lease / 2.5;
 
-    private readonly FeedFollowers _followers = new(around.Clock);
-
-    /// <summary>Completes with the next change, and with the read of the new entries if it has started.</summary>
-    private TaskCompletionSource<Task<FeedWindow>?> _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly GatewayLeases _followers = new(IFeedGrain.Lease, around.Clock);
+    private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IGrainTimer? _timer;
 
     private FeedId Id => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
-    public Task<long> Hear(long position, CancellationToken cancellation) => SayThatItChanged(position, cancellation);
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        watched.Remove(Id);
+        return Task.CompletedTask;
+    }
+
+    public Task<long> Hear(long position, CancellationToken cancellation) => WakeWatchers(cancellation);
 
     public async Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation) =>
         await Changed(await pinning.Pin(await Look(command.By, cancellation), command, update, until, cancellation), cancellation);
@@ -48,14 +55,14 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
     public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation) =>
         await Changed(await pinning.Unpin(await Look(command.By, cancellation), command, update, cancellation), cancellation);
 
-    public Task<FeedWindow> Window(CancellationToken cancellation) => newest.Get(Id, cancellation);
+    public Task<FeedWindow> Window(CancellationToken cancellation) => entries.Window(Id, IFeedGrain.WindowSize, cancellation);
 
-    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, needsAnnouncedOnly: false, cancellation);
+    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, cancellation);
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
         _followers.Came(gateway, known);
-        return Next(known, FollowFor, needsAnnouncedOnly: known >= 0 && known <= newest.Version, cancellation);
+        return Next(known, FollowFor, cancellation);
     }
 
     public Task Leave(string gateway, CancellationToken cancellation)
@@ -69,71 +76,54 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
         var end = (await entries.State(Id, cancellation)).NextEnd;
         if (end <= around.Clock.GetUtcNow())
         {
-            await pinning.End(Id, cancellation);
-            await SayThatItChanged(null, cancellation);
+            await announcer.Announce(await pinning.End(Id, cancellation));
+            await WakeWatchers(cancellation);
             end = (await entries.State(Id, cancellation)).NextEnd;
         }
 
         SetTimer(end);
     }
 
-    private async Task<long> SayThatItChanged(long? position, CancellationToken cancellation)
+    private async Task<long> WakeWatchers(CancellationToken cancellation)
     {
-        newest.Changed(position);
-
-        // Without gateways that cache the feed, there is nothing to wait for. They share this read: another one would start only after it.
-        var reading = _followers.IsEmpty ? null : newest.Announced(Id, CancellationToken.None);
-        var changed = _changed;
+        _changed.SetResult();
         _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        changed.SetResult(reading);
-        if (reading is null)
+        if (_followers.IsEmpty)
         {
             return 0;
         }
 
-        var version = (await reading.WaitAsync(cancellation)).Version;
-        around.Signals.ReportFeedVersion(Id.Value, version);
+        var version = await Version(cancellation);
         await _followers.HaveSeen(version).WaitAsync(cancellation);
         return version;
     }
 
     /// <summary>Waits for another version than the known one and returns the newest entries; null after the time-out.</summary>
-    /// <param name="known">The caller's version.</param>
-    /// <param name="patience">The time-out.</param>
-    /// <param name="needsAnnouncedOnly">True for a gateway that follows already. Writers wait for it, so it shares the read that runs.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    private async Task<FeedWindow?> Next(long known, TimeSpan patience, bool needsAnnouncedOnly, CancellationToken cancellation)
+    private async Task<FeedWindow?> Next(long known, TimeSpan patience, CancellationToken cancellation)
     {
+        watched.Add(Id);
         var changed = _changed.Task;
-        if (!newest.IsAt(known))
+        if (await Version(cancellation) != known)
         {
-            var now = await (needsAnnouncedOnly ? newest.Announced(Id, cancellation) : newest.Get(Id, cancellation));
-            around.Signals.ReportFeedVersion(Id.Value, now.Version);
-            if (now.Version != known)
-            {
-                return now;
-            }
+            return await Window(cancellation);
         }
 
-        Task<FeedWindow>? reading = null;
+        // Long polls end when the process stops, so that they do not delay it.
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, around.Stopping);
         around.Signals.CountLongPoll(1);
-        try
-        {
-            // Long polls end when the process stops, so that they do not delay it.
-            using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, around.Stopping);
-            reading = await changed.WaitAsync(patience, around.Clock, ends.Token);
-        }
-        catch (Exception e) when (e is TimeoutException or OperationCanceledException && !cancellation.IsCancellationRequested)
-        {
-            // The rows show whether there was a change without a notification, because the process that recorded it has crashed.
-        }
-        finally
-        {
-            around.Signals.CountLongPoll(-1);
-        }
+        await changed.WaitAsync(patience, around.Clock, ends.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        around.Signals.CountLongPoll(-1);
 
-        var window = await (reading ?? newest.Get(Id, cancellation)).WaitAsync(cancellation);
-        return window.Version == known ? null : window;
+        // Also after a time-out: the process that recorded a change may have crashed.
+        return await Version(cancellation) == known ? null : await Window(cancellation);
+    }
+
+    private async Task<long> Version(CancellationToken cancellation)
+    {
+        var (version, _) = await entries.Version(Id, cancellation);
+        around.Signals.ReportFeedVersion(Id.Value, version);
+        return version;
     }
 
     private async Task<PinContext> Look(Caller by, CancellationToken cancellation)
@@ -151,7 +141,8 @@ internal sealed class FeedGrain(FeedPinning pinning, FeedEntries entries, FeedNe
     {
         if (outcome.Succeeded)
         {
-            await SayThatItChanged(null, cancellation);
+            await announcer.Announce(outcome.Position);
+            await WakeWatchers(cancellation);
             SetTimer((await entries.State(Id, cancellation)).NextEnd);
         }
 

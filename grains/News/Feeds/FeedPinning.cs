@@ -25,7 +25,8 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         Record(who.Feed, command, update, (feed, _, _) => feed.Unpin(who, update), cancellation);
 
     /// <summary>Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of one.</summary>
-    public async Task End(FeedId feed, CancellationToken cancellation)
+    /// <returns>The position in the event log.</returns>
+    public async Task<long> End(FeedId feed, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{feed}:pins@{(await entries.Version(feed, cancellation)).Version}", "");
         var outcome = await Record(feed, command, null, (it, _, now) => it.EndPins(now), cancellation);
@@ -33,6 +34,8 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         {
             throw new StorageException(outcome.Refusal.Code, outcome.Refusal.Detail);
         }
+
+        return outcome.Position;
     }
 
     /// <summary>Decides on the current rows, records the result, and returns the new version of the feed.</summary>

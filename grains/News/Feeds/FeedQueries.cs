@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
-using NetworkBackend.Selections.News;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
@@ -11,24 +10,37 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Feeds;
 
 [GrainType("feed-queries"), StatelessWorker, Reentrant]
-internal sealed class FeedQueries(FeedEntries entries, NewsSelector news, IReadModel readModel, TimeProvider clock) : Grain, IFeedQueries
+internal sealed class FeedQueries(
+    FeedEntries entries, FeedPager pager, IReadModel readModel, Diagnostics diagnostics, TimeProvider clock)
+    : Grain, IFeedQueries
 {
+    public async Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation)
+    {
+        if (query is { Selection.IsAll: true, After: null })
+        {
+            var window = await entries.Window(query.Feed, query.Limit, cancellation);
+            diagnostics.ReportFeedVersion(query.Feed.Value, window.Version);
+            var older = window.IsWhole ? null : new FeedCursor(window.Entries[^1].Place);
+            return new(window.Entries, older, window.Version, window.Pinned);
+        }
+
+        var version = await VersionWithinWindow(query, cancellation);
+        var (rows, next) = await pager.Page(query, withBodies: false, cancellation);
+        return new([.. rows.Select(it => it.Entry)], next, version, Pinned: []);
+    }
+
     public Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
         entries.Below(feed, before, limit, cancellation);
 
     public async Task<SelectedEntries> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation)
     {
-        var (arrivals, next) = await (await news.Of(feed, selection, cancellation)).Page(before, limit, cancellation);
-        return new(await entries.Of(feed, [.. arrivals.Select(it => it.Item.Id)], cancellation), next);
+        FeedQuery query = new(feed, selection, new(Arrival: before), limit);
+        var (rows, next) = await pager.ByArrival(query, withBodies: false, cancellation);
+        return new([.. rows.Select(it => it.Entry)], next?.Arrival);
     }
 
-    public async Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation)
-    {
-        var recorded = await readModel.Query(
-            $"SELECT type, payload FROM journal WHERE stream = {FeedEntries.Stream(feed)} AND version = {place}",
-            row => EventJson<FeedEvent>.Read(row.Text("type"), row.Text("payload")), cancellation);
-        return recorded is [EntryJoined joined] ? (await news.Of(feed, selection, cancellation)).CursorOf(joined.Update) : null;
-    }
+    public Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation) =>
+        pager.CursorAt(feed, selection, place, cancellation);
 
     public async Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation) =>
         [.. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(
@@ -71,6 +83,20 @@ internal sealed class FeedQueries(FeedEntries entries, NewsSelector news, IReadM
         (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
         _ => true,
     };
+
+    /// <summary>Older pages have no version, so that their ETags stay when news is published.</summary>
+    private async Task<long?> VersionWithinWindow(FeedQuery query, CancellationToken cancellation)
+    {
+        if (query is not { Selection.IsAll: true, After.Place: { } place })
+        {
+            return null;
+        }
+
+        var newest = await entries.NewestPlaces(query.Feed, IFeedGrain.WindowSize + 1, cancellation);
+        var first = newest.IndexOf(place) + 1;
+        var end = Math.Min(first + query.Limit, newest.Length);
+        return first > 0 && end <= IFeedGrain.WindowSize ? (await entries.Version(query.Feed, cancellation)).Version : null;
+    }
 
     private async Task<bool> Exists(NetworkId network, CancellationToken cancellation) =>
         (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty;

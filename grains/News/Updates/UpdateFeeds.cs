@@ -8,10 +8,10 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// Records an update's changes and the entries of its feeds in one transaction. Returns when no gateway serves an older version of these feeds. One
-/// instance for each activation.
+/// Records an update's changes and the entries of its feeds in one transaction. One instance for each activation.
 /// </summary>
-internal sealed partial class UpdateFeeds(FeedEntries entries, IGrainFactory grains, TimeProvider clock, ILogger<UpdateFeeds> log) : IScoped
+internal sealed partial class UpdateFeeds(
+    FeedEntries entries, WatchedFeeds watched, IGrainFactory grains, TimeProvider clock, ILogger<UpdateFeeds> log) : IScoped
 {
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _stands = [];
 
@@ -26,7 +26,7 @@ internal sealed partial class UpdateFeeds(FeedEntries entries, IGrainFactory gra
             var outcome = await journal.Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(changed.Select(feed => HaveShown(feed, id, outcome.Position)));
+                await Task.WhenAll(changed.Where(watched.Contains).Select(feed => WakeWatchers(feed, outcome.Position)));
             }
 
             if (outcome.Succeeded || unknown.IsEmpty)
@@ -69,26 +69,19 @@ internal sealed partial class UpdateFeeds(FeedEntries entries, IGrainFactory gra
         }
     }
 
-    /// <summary>Waits until every gateway has the new version. If the feed's grain is unreachable, waits until all leases from before have expired.</summary>
-    /// <param name="feed">The feed.</param>
-    /// <param name="update">The update whose entry has changed.</param>
-    /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
-    public async Task HaveShown(FeedId feed, UpdateId update, long position)
+    /// <summary>Tells the readers of a feed's event stream of a commit. Never throws.</summary>
+    public async Task WakeWatchers(FeedId feed, long position)
     {
-        var recorded = clock.GetTimestamp();
         try
         {
             await grains.Feed(feed).Hear(position, CancellationToken.None).WaitAsync(IFeedGrain.Lease, clock);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            NotHeard(e, feed, update);
-            var left = IFeedGrain.Lease + FeedNewest.Grace - clock.GetElapsedTime(recorded);
-            await Task.Delay(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock); // until the last lease on a read from before the commit has expired
+            NotHeard(e, feed);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "The grain of feed {Feed} is unreachable after a change of {Update}; waiting until no gateway serves the old version")]
-    private partial void NotHeard(Exception error, FeedId feed, UpdateId update);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The grain of feed {Feed} is unreachable; its event streams get a change late")]
+    private partial void NotHeard(Exception error, FeedId feed);
 }

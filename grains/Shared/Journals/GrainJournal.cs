@@ -12,27 +12,52 @@ internal interface ILoadsOnDemand : IIncomingGrainCallFilter;
 internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent> where TEvent : class
 {
     private readonly ICopiesOfTexts _copies;
+    private readonly CommitAnnouncer _announcer;
+    private readonly IAggregateDefinition<TState, TEvent> _definition;
+
+    /// <summary>The last write that waited for gateways. A command that finds it done already waits for it too.</summary>
+    private long _announced;
 
     public GrainJournal(
         IGrainContext context, [FromKeyedServices("Default")] IGrainStorage storage, IEventStore store,
-        IAggregateDefinition<TState, TEvent> definition, JournalServices services, ICopiesOfTexts copies)
+        IAggregateDefinition<TState, TEvent> definition, JournalServices services, ICopiesOfTexts copies, CommitAnnouncer announcer)
         : base(context.GrainId.ToString(), store, definition, new InGrainStorage(storage, definition.Name, context.GrainId), services)
     {
         _copies = copies;
+        _announcer = announcer;
+        _definition = definition;
         context.ObservableLifecycle.Subscribe(
             "journal", GrainLifecycleStage.SetupState + 1, cancellation => context.GrainInstance is ILoadsOnDemand ? Task.CompletedTask : Load(cancellation));
     }
 
-    /// <summary>Whatever erases texts erases their copies too, so that no concept can forget it.</summary>
-    public override Task<Outcome<Versioned<TState>>> Record(
+    /// <summary>
+    /// Whatever erases texts erases their copies too, and every write outdates the gateways' caches, so that no concept
+    /// can forget either.
+    /// </summary>
+    public override async Task<Outcome<Versioned<TState>>> Record(
         Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
     {
-        return extras.Personal.Any(it => it.ErasesText is not null) ? WithCopies() : base.Record(command, decide, extras, cancellation);
-
-        async Task<Outcome<Versioned<TState>>> WithCopies()
+        if (extras.Personal.Any(it => it.ErasesText is not null))
         {
             var copies = await _copies.EraseWith(Stream, extras, cancellation);
-            return await base.Record(command, decide, extras with { Personal = extras.Personal.AddRange(copies) }, cancellation);
+            extras = extras with { Personal = extras.Personal.AddRange(copies) };
+        }
+
+        var waits = true;
+        var outcome = await base.Record(command, Decide, extras, cancellation);
+        if (outcome.Succeeded && waits)
+        {
+            _announced = Math.Max(_announced, outcome.Position);
+            await _announcer.Announce(_announced);
+        }
+
+        return outcome;
+
+        Decision<TEvent> Decide(TState state)
+        {
+            var decision = decide(state);
+            waits = _definition.WaitsForGateways(command.By, decision.Events.IsDefault ? [] : decision.Events);
+            return decision;
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Shared.Journals;
@@ -53,6 +54,9 @@ internal interface IAggregateDefinition<TState, TEvent>
 
     /// <summary>The organisations whose own resources the event changes. It appears in their audit logs.</summary>
     IEnumerable<OrganisationId> Concerned(AppliedEvent<TState, TEvent> happened);
+
+    /// <summary>False if a command is answered at once. Cached responses then lack it for up to a second.</summary>
+    bool WaitsForGateways(Caller by, ImmutableArray<TEvent> changes) => true;
 
     /// <summary>The outbox message after these events, as JSON with ids only; null for none.</summary>
     string? MessageFor(TState before, TState after) => null;

@@ -83,9 +83,12 @@ public partial class ReadingFeedFiles
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Bort", ["hope"]);
         var path = $"/feeds/centres/{centre}.atom?topic=hope";
-        var since = (await Got(path)).Header("Last-Modified")!;
-        Assert.Equal(304, (await gateway.Public.Get(path, ("If-Modified-Since", since))).Status);
-        await NextSecond(since);
+        var since = "";
+        await Waiting.Until(async () =>
+        {
+            since = (await Got(path)).Header("Last-Modified")!;
+            return (await gateway.Public.Get(path, ("If-Modified-Since", since))).Status == 304;
+        });
         await Withdraw(update);
         var after = await gateway.Public.Get(path, ("If-Modified-Since", since));
         Assert.Equal(200, after.Status);

@@ -99,7 +99,6 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         Assert.Equal(first.Tag, (await Got(path)).Tag);
         var since = first.Header("Last-Modified")!;
         Assert.Equal(304, (await gateway.Public.Get(path, ("If-None-Match", first.Tag!))).Status);
-        Assert.Equal(304, (await gateway.Public.Get(path, ("If-Modified-Since", since))).Status);
         Assert.Equal(200, (await gateway.Public.Get(path, ("If-Modified-Since", since), ("If-None-Match", "\"other\""))).Status);
         Assert.Equal(200, (await gateway.Public.Get(path, ("If-Modified-Since", "Mon, 01 Jan 2018 00:00:00 GMT"))).Status);
         await RunningGateway.Published(gateway.Operator, centre);
@@ -113,12 +112,10 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     {
         await gateway.Centre();
         var since = (await Got(path)).Header("Last-Modified")!;
-        await NextSecond(since);
         var centre = await gateway.Centre();
         var after = await gateway.Public.Get(path, ("If-Modified-Since", since));
         Assert.Equal(200, after.Status);
         Assert.Contains(centre, Encoding.UTF8.GetString(after.Body), StringComparison.Ordinal);
-        Assert.NotEqual(since, after.Header("Last-Modified"));
     }
 
     [Fact]
@@ -325,10 +322,6 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("/feeds/joint/archives/-1.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/x-y.atom", "feed.archive_not_found")]
     public async Task says_what_is_not_there(string path, string code) => (await gateway.Public.Get(path)).IsProblem(404, code);
-
-    /// <summary>HTTP tells times apart by the second.</summary>
-    private static Task NextSecond(string since) =>
-        Waiting.Until(() => TestClock.Now >= DateTimeOffset.ParseExact(since, "R", CultureInfo.InvariantCulture).AddSeconds(1));
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");
 

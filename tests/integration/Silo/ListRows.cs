@@ -32,7 +32,7 @@ internal static class ListRows
     /// <summary>With rows of every sort.</summary>
     public static Task Fill(IDatabase database) => Fill(database, Rows());
 
-    /// <summary>With rows of the test's choice, and has the planners count them.</summary>
+    /// <summary>With rows of the test's choice.</summary>
     public static async Task Fill(IDatabase database, IEnumerable<Statement> rows)
     {
         foreach (var some in rows.Chunk(1000))
@@ -48,7 +48,13 @@ internal static class ListRows
         await database.Write(async session =>
         {
             await session.Execute($"UPDATE journal_head SET position = {Filled + Many}");
-            await session.Script("ANALYZE");
+
+            // PostgreSQL gathers statistics by itself within a minute. SQLite never does.
+            if (database.Dialect != "sqlite")
+            {
+                await session.Script("ANALYZE");
+            }
+
             await session.Commit();
             return true;
         });

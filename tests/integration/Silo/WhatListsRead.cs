@@ -283,7 +283,7 @@ public sealed class WhatListsRead
         FeedEntries entries = new(notes);
         var queries = await notes.Of(() => Task.WhenAll(
             entries.ChangedSince(FeedId.All, 1000, Limit, none), entries.Version(FeedId.All, none), entries.Known(FeedId.All, new("upd-00000001"), none),
-            entries.Pinned(FeedId.All, none)));
+            entries.NewestPlaces(FeedId.All, Limit, none)));
 
         foreach (var query in queries)
         {

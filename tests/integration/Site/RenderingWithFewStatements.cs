@@ -54,7 +54,7 @@ public sealed class CountingGateway : RunningGateway
 
 public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture<CountingGateway>
 {
-    /// <summary>Two more, of the ten that it may take, ask whether the cache is current and whether an earlier site had this host.</summary>
+    /// <summary>One more asks whether an earlier site had this host.</summary>
     [Fact]
     public async Task holds_for_the_front_page()
     {

@@ -10,7 +10,7 @@ public class AnsweringThatNothingChanged
 {
     private static readonly Representation page = new(Encoding.UTF8.GetBytes(new string('t', 5000)), "text/plain", EntityTag.Of(7))
     {
-        LastModified = new DateTimeOffset(1994, 11, 6, 8, 49, 37, TimeSpan.Zero),
+        LastModified = new(new DateTimeOffset(1994, 11, 6, 8, 49, 37, TimeSpan.Zero), TestClock.Now),
     };
 
     [Theory]
@@ -28,8 +28,24 @@ public class AnsweringThatNothingChanged
     [InlineData("Sunday, 06-Nov-94 08:49:37 GMT", 304)]
     [InlineData("Sun Nov  6 08:49:37 1994", 304)]
     [InlineData("Sun, 06 Nov 1994 08:49:36 GMT", 200)]
+    [InlineData("Sun, 06 Nov 1994 08:49:38 GMT", 200)]
     [InlineData("yesterday", 200)]
     public async Task takes_a_date_in_each_form(string since, int status) => Assert.Equal(status, (await Get(("If-Modified-Since", since))).StatusCode);
+
+    [Theory]
+    [InlineData(0.2, false)]
+    [InlineData(1.9, false)]
+    [InlineData(2.0, true)]
+    public void trusts_a_date_only_if_no_later_change_can_share_it(double readAfter, bool isTrusted)
+    {
+        var second = TestClock.OrdinaryDay;
+        ModificationDate read = new(second.AddSeconds(0.1), second.AddSeconds(readAfter));
+        ModificationDate later = new(second.AddSeconds(0.9), second.AddHours(1));
+
+        Assert.Equal(isTrusted, read.Matches(read.Header));
+        Assert.Equal(isTrusted, later.Matches(read.Header));
+        Assert.Equal(isTrusted ? DateTimeOffset.MaxValue : second.AddSeconds(2), read.Expires);
+    }
 
     private static async Task<HttpResponse> Get(params (string Name, string Value)[] fields)
     {

@@ -10,125 +10,195 @@ internal static class AtomFeed
     private static readonly (string, string) tombstones = ("at", "http://purl.org/atompub/tombstones/1.0");
 
     /// <summary>The time of an empty feed. RFC 4287 requires one, and nothing is older than the network.</summary>
-    public static readonly DateTimeOffset Never = new(2018, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset never = new(2018, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static byte[] Write(FeedOutput sheet)
+    public static byte[] Write(FeedOutput output)
     {
         using FeedXmlWriter xml = new();
-        (string, string)[] spaces = [.. sheet.Archive is null ? [] : new[] { history }, .. sheet.Gone.IsEmpty ? [] : new[] { tombstones }];
-        xml.OpenRoot("feed", "http://www.w3.org/2005/Atom", spaces, ("xml:lang", sheet.Words.Language));
-        Text("title", sheet.Title, xml.Add("id", FeedAddresses.IdOf(sheet.Feed.Feed, sheet.Query))).Add("updated", FeedXmlWriter.Time(sheet.Changed ?? Never));
-        Links(sheet, xml);
-        xml.Add("generator", "Network backend");
-        foreach (var gone in sheet.Gone)
+        var request = output.Request;
+        (string, string)[] spaces = [.. output.Archive is null ? [] : new[] { history }, .. output.Gone.IsEmpty ? [] : new[] { tombstones }];
+        xml.OpenRoot("feed", "http://www.w3.org/2005/Atom", spaces, ("xml:lang", output.Words.Language));
+        xml.Add("id", FeedAddresses.IdOf($"feeds/{request.List.Name}{request.Page.Query}"));
+        Text("title", output.Title, xml);
+        Date("updated", output.Changed ?? never, xml);
+        if (output.Author is { } author)
         {
-            xml.Open("at:deleted-entry", ("ref", FeedAddresses.IdOf(gone.Update)), ("when", FeedXmlWriter.Time(gone.When)));
-            if (gone.Owner is { } owner)
-            {
-                Source(owner, gone.When, sheet, xml);
-            }
-
-            xml.Close();
+            Author(new(author, Url: null), xml);
         }
 
-        foreach (var entry in sheet.Entries)
+        OwnLinks(output, xml);
+        PagingLinks(output, xml);
+        xml.AddIfAny("generator", output.IsNews ? "Network backend" : null);
+        foreach (var gone in output.Gone)
         {
-            Write(entry, sheet, xml);
+            Write(gone, request, xml);
+        }
+
+        foreach (var entry in output.Entries)
+        {
+            Write(entry, request, xml);
         }
 
         return xml.Close().ToArray();
     }
 
-    private static void Links(FeedOutput sheet, FeedXmlWriter xml)
+    private static void OwnLinks(FeedOutput output, FeedXmlWriter xml)
     {
-        var current = sheet.Self(FeedFormat.Atom);
-        var self = sheet.Archive is { } archive ? sheet.Addresses.Of(sheet.Feed.Feed, archive, sheet.Query) : sheet.PageOf(FeedFormat.Atom);
-        Link("self", self, FeedFormat.Atom, xml);
-        Link("alternate", sheet.Self(FeedFormat.Html), FeedFormat.Html, xml);
-        if (sheet.Archive is not null)
+        var self = output.Archive is { } archive ? UrlOf(archive, output.Request) : output.Request.Url;
+        if (output.IsNews)
         {
-            xml.Add("fh:archive", null);
-            Link("current", current, FeedFormat.Atom, xml);
-            Link("next-archive", sheet.Addresses.OfArchive(sheet.Feed.Feed, sheet.Archive.Number + 1, sheet.Query), FeedFormat.Atom, xml);
+            Link("self", self, FeedFormat.Atom, xml);
+            Link("alternate", output.Home, FeedFormat.Html, xml);
         }
-        else if (sheet.Hub is { } hub)
+        else
+        {
+            Link("alternate", output.Home, FeedFormat.Html, xml);
+            Link("self", self, FeedFormat.Atom, xml);
+        }
+
+        if (output is { Archive: null, Request.Hub: { } hub })
         {
             xml.Add("link", null, ("rel", "hub"), ("href", hub));
         }
+    }
 
-        if (sheet.IsLater)
+    private static void PagingLinks(FeedOutput output, FeedXmlWriter xml)
+    {
+        var request = output.Request;
+        var first = request.FirstPage(FeedFormat.Atom);
+        if (output.Archive is { } archive)
         {
-            Link("first", current, FeedFormat.Atom, xml); // a paged feed needs at least one of these links on each page (RFC 5005, section 3)
+            var following = request.Addresses.OfArchive(request.List.Feed!.Value, archive.Number + 1, request.Page.Query);
+            xml.Add("fh:archive", null);
+            Link("current", first, FeedFormat.Atom, xml);
+            Link("next-archive", following, FeedFormat.Atom, xml);
+        }
+        else if (request.IsLater)
+        {
+            // A paged feed needs at least one of these links on each page (RFC 5005, section 3).
+            Link("first", first, FeedFormat.Atom, xml);
         }
 
-        if (sheet.Previous is { } previous)
+        if (output.Previous is { } previous)
         {
-            Link("prev-archive", sheet.Addresses.Of(sheet.Feed.Feed, previous, sheet.Query), FeedFormat.Atom, xml);
+            Link("prev-archive", UrlOf(previous, request), FeedFormat.Atom, xml);
         }
-        else if (sheet.NextOf(FeedFormat.Atom) is { } next)
+        else if (output.Next is { } next)
         {
             Link("next", next, FeedFormat.Atom, xml);
         }
     }
 
-    private static void Write(FeedOutputEntry entry, FeedOutput sheet, FeedXmlWriter xml)
-    {
-        xml.Open("entry", ("xml:lang", entry.Text.Language));
-        Text("title", entry.Text.Title, xml.Add("id", FeedAddresses.IdOf(entry.Update)));
-        xml.Add("published", FeedXmlWriter.Time(entry.Of.Published)).Add("updated", FeedXmlWriter.Time(entry.Updated));
+    private static string UrlOf(ArchiveLink archive, FeedRequest request) =>
+        request.Addresses.Of(request.List.Feed!.Value, archive, request.Page.Query);
 
+    private static void Write(Tombstone gone, FeedRequest request, FeedXmlWriter xml)
+    {
+        xml.Open("at:deleted-entry", ("ref", FeedAddresses.IdOf(gone.Update)), ("when", FeedXmlWriter.Time(gone.When)));
+        if (gone.Owner is { } owner)
+        {
+            Source(owner, gone.When, request, xml);
+        }
+
+        xml.Close();
+    }
+
+    private static void Write(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    {
+        xml.Open("entry", ("xml:lang", entry.Language)).Add("id", entry.Id);
+        if (entry.News is { } news)
+        {
+            Text("title", entry.Title, xml);
+            Date("published", entry.Published, xml);
+            Date("updated", entry.Updated, xml);
+            Links(entry, request, xml);
+            Credits(entry, xml);
+            Content(entry, xml);
+            Source(news.Centres[0], entry.Updated, request, xml);
+        }
+        else
+        {
+            Date("updated", entry.Updated, xml);
+            Date("published", entry.Published, xml);
+            Links(entry, request, xml);
+            Text("title", entry.Title, xml);
+            Content(entry, xml);
+            Credits(entry, xml);
+        }
+
+        xml.Close();
+    }
+
+    private static void Links(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    {
         // Only one link, in the entry's language, because readers use the first or the last of several. The page links to the other languages.
-        xml.Add("link", null, ("rel", "alternate"), ("type", FeedFormat.Html.Type), ("hreflang", entry.Text.Language),
-            ("href", sheet.Addresses.Of(entry.Update, entry.Text.Language)));
-        if (entry.Of.Via is { } via)
+        xml.Add("link", null, ("rel", "alternate"), ("type", FeedFormat.Html.Type), ("hreflang", entry.Language), ("href", entry.Url));
+        if (entry.News?.Via is { } via)
         {
             xml.Add("link", null, ("rel", "via"), ("href", via));
         }
 
-        if (entry.Of.Picture is { } picture)
+        if (entry.Picture is { } picture)
         {
-            xml.AddPicture(picture, sheet.Addresses.Site);
+            xml.AddPicture(picture, request.Site);
         }
 
-        foreach (var it in Enclosure.Of(entry.Of, sheet.Addresses.Site))
+        foreach (var file in entry.Enclosures)
         {
-            xml.Add("link", null, ("rel", "enclosure"), ("type", it.MediaType), ("length", it.Length is null ? null : it.LengthOrZero), ("href", it.Url));
+            var length = file.Length is null ? null : file.LengthOrZero;
+            xml.Add("link", null, ("rel", "enclosure"), ("type", file.MediaType), ("length", length), ("href", file.Url));
+        }
+    }
+
+    private static void Credits(FeedOutputEntry entry, FeedXmlWriter xml)
+    {
+        foreach (var author in entry.Authors)
+        {
+            Author(author, xml);
         }
 
-        foreach (var centre in entry.Of.Centres)
-        {
-            xml.Open("author").Add("name", centre.Name).Add("uri", sheet.Addresses.Of(centre.Id)).Close();
-        }
-
-        foreach (var term in entry.Of.Topics.Concat(entry.Of.Tags))
+        foreach (var term in entry.Categories)
         {
             xml.Add("category", null, ("term", term));
         }
+    }
 
-        if (!string.IsNullOrWhiteSpace(entry.Text.Summary))
+    private static void Content(FeedOutputEntry entry, FeedXmlWriter xml)
+    {
+        if (entry.Html is null)
         {
-            Text("summary", entry.Text.Summary, xml);
+            Text("content", entry.Summary, xml);
+            return;
+        }
+
+        if (!string.IsNullOrWhiteSpace(entry.Summary))
+        {
+            Text("summary", entry.Summary, xml);
         }
 
         xml.Add("content", entry.Html, ("type", "html"));
-        Source(entry.Owner, entry.Updated, sheet, xml);
-        xml.Close();
     }
 
+    private static void Author(FeedAuthor author, FeedXmlWriter xml) =>
+        xml.Open("author").Add("name", author.Name).AddIfAny("uri", author.Url).Close();
+
+    private static void Date(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
+        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.Time(at) : null);
+
     /// <summary>Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC 6721, section 3).</summary>
-    private static void Source(SyndicatedParty owner, DateTimeOffset updated, FeedOutput sheet, FeedXmlWriter xml)
+    private static void Source(SyndicatedParty owner, DateTimeOffset updated, FeedRequest request, FeedXmlWriter xml)
     {
         var origin = FeedId.OfCentre(owner.Id);
-        if (origin != sheet.Feed.Feed)
+        if (origin != request.List.Feed)
         {
             Text("title", owner.Name, xml.Open("source").Add("id", FeedAddresses.IdOf(origin))).Add("updated", FeedXmlWriter.Time(updated));
-            Link("self", sheet.Addresses.Of(origin, FeedFormat.Atom), FeedFormat.Atom, xml);
+            Link("self", request.Addresses.Of(origin, FeedFormat.Atom), FeedFormat.Atom, xml);
             xml.Close();
         }
     }
 
     /// <summary>Plain text. If it contains characters of HTML, it is written as escaped HTML, because many readers ignore the declared type.</summary>
-    public static FeedXmlWriter Text(string name, string text, FeedXmlWriter xml) =>
+    private static FeedXmlWriter Text(string name, string text, FeedXmlWriter xml) =>
         text.AsSpan().ContainsAny('<', '&') ? xml.Add(name, FeedXmlWriter.AsHtml(text), ("type", "html")) : xml.Add(name, text);
 
     private static void Link(string relation, string address, FeedFormat format, FeedXmlWriter xml) =>

@@ -28,8 +28,8 @@ internal sealed record FeedAddresses(string Site)
     /// <summary>The id of anything else, from a name such as <c>responses/{id}</c>.</summary>
     public static string IdOf(string name) => $"{Authority}:{name}";
 
-    /// <summary>The id of a feed, or of a filtered view of it.</summary>
-    public static string IdOf(FeedId feed, string query = "") => $"{Authority}:feeds/{feed}{query}";
+    /// <summary>The id of a whole feed.</summary>
+    public static string IdOf(FeedId feed) => $"{Authority}:feeds/{feed}";
 
     /// <summary>The URL of a feed.</summary>
     /// <param name="feed">The feed.</param>

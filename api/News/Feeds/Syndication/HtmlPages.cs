@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Selections;
@@ -14,60 +13,37 @@ internal static class HtmlPages
 {
     private static readonly TimeZoneInfo oslo = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
 
-    /// <summary>The page of a feed.</summary>
-    public static byte[] Of(FeedOutput sheet)
+    /// <summary>The page of a list.</summary>
+    public static byte[] Of(FeedOutput output)
     {
-        var main = Top(sheet.Title, sheet.Self);
-        foreach (var entry in sheet.Entries)
+        var words = SiteWords.In(output.Words.Language);
+        var main = Top(output.Title, output.Request.FirstPage);
+        foreach (var entry in output.Entries)
         {
-            main.Append("<article>\n").Append(Heading(2, entry, sheet.Addresses)).Append(Byline(entry, sheet.Words)).Append(
-                CultureInfo.InvariantCulture, $"<p lang=\"{entry.Text.Language}\">{HtmlEncode(entry.Text.Summary)}</p>\n</article>\n");
+            main.Append(entry.Listed is { } item ? Card(item, words) : Article(entry, output.Words));
         }
 
-        if (sheet.NextOf(FeedFormat.Html) is { } next)
+        main.Append(output switch
         {
-            main.Append(CultureInfo.InvariantCulture, $"<p><a rel=\"next\" href=\"{HtmlEncode(next)}\">{sheet.Words.Older}</a></p>\n");
-        }
-
-        return Page(sheet.Words.Language, sheet.Title, Alternates(sheet.Title, sheet.Self), main.ToString());
-    }
-
-    /// <summary>The page of a selection of the agenda or of responses.</summary>
-    public static byte[] Of(ListDocument list)
-    {
-        var (main, words) = (Top(list.Title, list.Self), list.At.Words);
-        foreach (var item in list.Content.Items)
-        {
-            var date = item.Published is { } published ? $" {Time(published, words.Language)}" : "";
-            main.Append(CultureInfo.InvariantCulture, $"""
-                <article class="card">
-                <h2><a href="{HtmlEncode(item.Address)}">{item.MarkedTitle}</a></h2>
-                <p>{item.MarkedText(words)}{date}</p>
-                </article>
-
-                """);
-        }
-
-        main.Append(list.Content switch
-        {
-            { Next: { } next } => $"<p><a rel=\"next\" href=\"{HtmlEncode(next)}\">{words.MoreOfTheList}</a></p>\n",
-            { Items.IsEmpty: true } => $"<p>{words.NothingSelected}</p>\n",
+            { IsNews: true, Next: { } next } => NextLink(next, output.Words.Older),
+            { NextPath: { } next } => NextLink(next, words.MoreOfTheList),
+            { IsNews: false, Entries: [] } => $"<p>{words.NothingSelected}</p>\n",
             _ => "",
         });
-        return Page(words.Language, list.Title, Alternates(list.Title, list.Self), main.ToString());
+        return Page(words.Language, output.Title, Alternates(output.Title, output.Request.FirstPage), main.ToString());
     }
 
     /// <summary>The page that explains how to follow the news: everything in one address first, and the many other lists last.</summary>
     public static byte[] Of(IReadOnlyList<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
         var says = FollowingWords.In(words.Language);
-        FeedOutput all = new(new(NetworkBackend.Feeds.FeedId.All, null), addresses, "", words.Language, null, [], []);
+        var alternates = Alternates(words.All, format => addresses.Of(NetworkBackend.Feeds.FeedId.All, format));
         SiteLinks links = new(SiteWords.In(words.Language).Prefix);
         var address = HtmlEncode(addresses.Of(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
         var centres = List(says.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
         var networks = List(says.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
         var topics = List(says.Topics, feeds.Where(it => it.Feed.Centre is null && it.Feed.Network is null), addresses, words);
-        return Page(words.Language, says.Title, Alternates(all.Title, all.Self), $"""
+        return Page(words.Language, says.Title, alternates, $"""
             <h1>{says.Title}</h1>
             <p>{says.Lead}</p>
             <h2>{says.Reader}</h2>
@@ -113,21 +89,39 @@ internal static class HtmlPages
     private static string Alternates(string title, Func<FeedFormat, string> self) => string.Concat(FeedFormat.Subscribable.Select(
         it => $"<link rel=\"alternate\" type=\"{it.Type}\" title=\"{HtmlEncode(title)} ({NameOf(it)})\" href=\"{HtmlEncode(self(it))}\">\n"));
 
-    private static string Heading(int level, FeedOutputEntry entry, FeedAddresses addresses) =>
-        string.Create(CultureInfo.InvariantCulture,
-            $"<h{level} lang=\"{entry.Text.Language}\"><a href=\"{HtmlEncode(addresses.Of(entry.Update, entry.Text.Language))}\">{HtmlEncode(entry.Text.Title)}</a></h{level}>\n");
+    private static string NextLink(string address, string text) => $"<p><a rel=\"next\" href=\"{HtmlEncode(address)}\">{text}</a></p>\n";
 
-    private static string Byline(FeedOutputEntry entry, FeedWords words)
+    private static string Card(ListedItem item, SiteWords words)
     {
-        var changed = entry.Of.Revised is { } revised ? $" · {words.Changed} {Time(revised, words.Language)}" : "";
-        var centres = string.Join(", ", entry.Of.Centres.Select(it => it.Name));
-        return $"<p>{HtmlEncode(centres)} · {Time(entry.Of.Published, words.Language)}{changed}{Origin(entry, words)}</p>\n";
+        var date = item.Published is { } published ? $" {Time(published, words.Language)}" : "";
+        return $"""
+            <article class="card">
+            <h2><a href="{HtmlEncode(item.Address)}">{item.MarkedTitle}</a></h2>
+            <p>{item.MarkedText(words)}{date}</p>
+            </article>
+
+            """;
+    }
+
+    private static string Article(FeedOutputEntry entry, FeedWords words) => $"""
+        <article>
+        <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
+        {Byline(entry.News!, words)}<p lang="{entry.Language}">{HtmlEncode(entry.Summary)}</p>
+        </article>
+
+        """;
+
+    private static string Byline(SyndicatedEntry entry, FeedWords words)
+    {
+        var changed = entry.Revised is { } revised ? $" · {words.Changed} {Time(revised, words.Language)}" : "";
+        var centres = string.Join(", ", entry.Centres.Select(it => it.Name));
+        return $"<p>{HtmlEncode(centres)} · {Time(entry.Published, words.Language)}{changed}{Origin(entry, words)}</p>\n";
     }
 
     /// <summary>Marks an imported update, with a link to the original.</summary>
-    private static string Origin(FeedOutputEntry entry, FeedWords words) => !entry.Of.IsImported ? ""
-        : Uri.TryCreate(entry.Of.Via, UriKind.Absolute, out var via) && (via.Scheme == Uri.UriSchemeHttp || via.Scheme == Uri.UriSchemeHttps)
-            ? $" · {words.Imported}: <a rel=\"external\" href=\"{HtmlEncode(entry.Of.Via)}\">{HtmlEncode(via.IdnHost)}</a>"
+    private static string Origin(SyndicatedEntry entry, FeedWords words) => !entry.IsImported ? ""
+        : Uri.TryCreate(entry.Via, UriKind.Absolute, out var via) && (via.Scheme == Uri.UriSchemeHttp || via.Scheme == Uri.UriSchemeHttps)
+            ? $" · {words.Imported}: <a rel=\"external\" href=\"{HtmlEncode(entry.Via)}\">{HtmlEncode(via.IdnHost)}</a>"
         : $" · {words.Imported}";
 
     /// <summary>A time in Norwegian local time.</summary>

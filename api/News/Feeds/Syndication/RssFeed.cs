@@ -1,4 +1,5 @@
 using NetworkBackend.Feeds;
+using NetworkBackend.Feeds.Syndication;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
 
@@ -11,73 +12,110 @@ internal static class RssFeed
     /// <summary>The refresh interval for readers without WebSub, in minutes.</summary>
     private const string TimeToLive = "60";
 
-    private static readonly (string, string)[] spaces =
-    [
-        ("atom", "http://www.w3.org/2005/Atom"),
-        ("content", "http://purl.org/rss/1.0/modules/content/"),
-        ("dc", "http://purl.org/dc/elements/1.1/"),
-    ];
+    private static readonly (string, string) atom = ("atom", "http://www.w3.org/2005/Atom");
+    private static readonly (string, string) content = ("content", "http://purl.org/rss/1.0/modules/content/");
+    private static readonly (string, string) dublinCore = ("dc", "http://purl.org/dc/elements/1.1/");
 
-    public static byte[] Write(FeedOutput sheet)
+    public static byte[] Write(FeedOutput output)
     {
         using FeedXmlWriter xml = new();
-        xml.OpenRoot("rss", null, spaces, ("version", "2.0")).Open("channel");
-        xml.Add("title", sheet.Title).Add("link", sheet.Self(FeedFormat.Html)).Add("description", sheet.Words.Feeds).Add("language", sheet.Words.Region);
-        xml.AddIfAny("lastBuildDate", sheet.Changed is { } changed ? FeedXmlWriter.OldTime(changed) : null).Add("generator", "Network backend")
-            .Add("ttl", TimeToLive);
-        Link("self", sheet.Self(FeedFormat.Rss), FeedFormat.Rss.Type, xml);
-        Link("hub", sheet.Hub, null, xml);
-        Link("next", sheet.NextOf(FeedFormat.Rss), FeedFormat.Rss.Type, xml);
-        foreach (var entry in sheet.Entries)
+        xml.OpenRoot("rss", null, output.IsNews ? [atom, content, dublinCore] : [atom, dublinCore], ("version", "2.0"));
+        xml.Open("channel").Add("title", output.Title).Add("link", output.Home);
+        xml.Add("description", FeedXmlWriter.AsHtml(output.Description)).Add("language", output.Words.Region);
+        if (output.IsNews)
         {
-            Write(entry, sheet, xml);
+            Date("lastBuildDate", output.Changed, xml);
+            xml.Add("generator", "Network backend");
+        }
+
+        xml.Add("ttl", TimeToLive);
+        Links(output, xml);
+        foreach (var entry in output.Entries)
+        {
+            Write(entry, output.Request, xml);
         }
 
         return xml.Close().Close().ToArray();
     }
 
-    private static void Write(FeedOutputEntry entry, FeedOutput sheet, FeedXmlWriter xml)
+    private static void Links(FeedOutput output, FeedXmlWriter xml)
     {
-        // always escaped HTML
-        xml.Open("item").Add("title", entry.Text.Title).Add("link", sheet.Addresses.Of(entry.Update, entry.Text.Language)).Add(
-            "description", FeedXmlWriter.AsHtml(entry.Text.Summary));
-        if (entry.Of.Picture is { } picture)
+        var request = output.Request;
+        var first = request.FirstPage(FeedFormat.Rss);
+        var self = output.IsNews ? first : request.Url;
+        Link("self", self, FeedFormat.Rss.Type, xml);
+        Link("hub", request.Hub, null, xml);
+        Link("first", self == first ? null : first, FeedFormat.Rss.Type, xml);
+        Link("next", output.Next, FeedFormat.Rss.Type, xml);
+    }
+
+    private static void Write(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    {
+        xml.Open("item").Add("title", entry.Title).Add("link", entry.Url);
+        var description = FeedXmlWriter.AsHtml(entry.Summary);
+        if (entry.News is { } news)
         {
-            xml.AddPicture(picture, sheet.Addresses.Site);
+            xml.Add("description", description);
+            Details(entry, request, xml);
+            Identity(entry, xml);
+            xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.Time(modified) : null);
+            Source(news, request, xml);
+            xml.Add("dc:language", entry.Language).Add("content:encoded", entry.Html);
+        }
+        else
+        {
+            xml.AddIfAny("description", description);
+            Identity(entry, xml);
+            Details(entry, request, xml);
+        }
+
+        xml.Close();
+    }
+
+    private static void Identity(FeedOutputEntry entry, FeedXmlWriter xml)
+    {
+        xml.Add("guid", entry.RssId ?? entry.Id, ("isPermaLink", "false"));
+        Date("pubDate", entry.Appeared, xml);
+    }
+
+    private static void Details(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    {
+        if (entry.Picture is { } picture)
+        {
+            xml.AddPicture(picture, request.Site);
         }
 
         // Most readers know one only: the sound of a podcast.
-        if (Enclosure.Of(entry.Of, sheet.Addresses.Site).FirstOrDefault() is { } enclosure)
+        if (entry.Enclosures is [var enclosure, ..])
         {
             xml.Add("enclosure", null, ("url", enclosure.Url), ("length", enclosure.LengthOrZero), ("type", enclosure.MediaType));
             xml.AddDuration(enclosure.Seconds);
         }
 
-        foreach (var centre in entry.Of.Centres)
+        foreach (var author in entry.Authors)
         {
-            xml.Add("dc:creator", centre.Name);
+            xml.Add("dc:creator", author.Name);
         }
 
-        foreach (var term in entry.Of.Topics.Concat(entry.Of.Tags))
+        foreach (var term in entry.Categories)
         {
             xml.Add("category", term);
         }
-
-        xml.Add("guid", FeedAddresses.IdOf(entry.Update), ("isPermaLink", "false")).Add("pubDate", FeedXmlWriter.OldTime(entry.Appeared));
-        if (entry.Modified is { } modified)
-        {
-            xml.Add("atom:updated", FeedXmlWriter.Time(modified));
-        }
-
-        Link("via", entry.Of.Via, null, xml);
-        var origin = FeedId.OfCentre(entry.Owner.Id);
-        if (origin != sheet.Feed.Feed)
-        {
-            xml.Add("source", entry.Owner.Name, ("url", sheet.Addresses.Of(origin, FeedFormat.Rss)));
-        }
-
-        xml.Add("dc:language", entry.Text.Language).Add("content:encoded", entry.Html).Close();
     }
+
+    private static void Source(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
+    {
+        Link("via", news.Via, null, xml);
+        var owner = news.Centres[0];
+        var origin = FeedId.OfCentre(owner.Id);
+        if (origin != request.List.Feed)
+        {
+            xml.Add("source", owner.Name, ("url", request.Addresses.Of(origin, FeedFormat.Rss)));
+        }
+    }
+
+    private static void Date(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
+        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.OldTime(at) : null);
 
     private static void Link(string relation, string? address, string? type, FeedXmlWriter xml)
     {

@@ -1,6 +1,10 @@
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Consultations;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Api.Site;
@@ -8,6 +12,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Networks;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 
@@ -56,20 +61,22 @@ internal sealed class SyndicationEndpoints : IEndpoints
             .AnswersFile(FeedFormat.Atom.MediaType);
         feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.Read, GetArchiveOfMembers).Is(FeedOperations.GetFeedArchiveOfMembers)
             .AnswersFile(FeedFormat.Atom.MediaType);
-        routes.Files.MapMethods("/feeds.opml", Endpoints.Read, GetOpml).Is(FeedOperations.GetFeedDirectory).AnswersFile(OpmlList.MediaType).Under(Chapter);
+        routes.Files.MapMethods("/feeds.opml", Endpoints.Read, GetOpml).Is(FeedOperations.GetFeedDirectory).AnswersFile(OpmlList.MediaType)
+            .Under(Chapter).Cached();
         routes.Files.MapMethods("/feeds.html", Endpoints.Read, GetFeedsPage).Is(FeedOperations.GetFeedsPage).AnswersFile(FeedFormat.Html.MediaType)
-            .Under(Chapter);
+            .Under(Chapter).Cached();
         routes.Files.MapMethods("/updates/{id}.html", Endpoints.Read, GetUpdatePage).Is(FeedOperations.GetUpdatePage).AnswersFile(FeedFormat.Html.MediaType)
             .Under(Chapter);
     }
 
-    private static Task<FeedFile> GetActivities(AgendaFeedFilter filter, ListFeeds lists, HttpContext http) => lists.Agenda(filter, FeedFormat.Rss, http);
+    private static Task<IResult> GetActivities(AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
+        GetAgenda(FeedFormat.Rss.Extension, filter, files, http);
 
-    private static async Task<FeedFile> GetAgenda(string format, AgendaFeedFilter filter, ListFeeds lists, HttpContext http) =>
-        FeedFormat.Find(format) is { } known ? await lists.Agenda(filter, known, http) : GatewayProblems.RouteNotFound;
+    private static Task<IResult> GetAgenda(string format, AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
+        Get(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
 
-    private static async Task<FeedFile> GetResponses(string format, ResponseListFilter filter, ListFeeds lists, HttpContext http) =>
-        FeedFormat.Find(format) is { } known ? await lists.Responses(filter, known, http) : GatewayProblems.RouteNotFound;
+    private static Task<IResult> GetResponses(string format, ResponseListFilter filter, FeedFiles files, HttpContext http) =>
+        Get(PublicList.Responses, format, filter.Selection, filter.Page, files, http);
 
     private static Task<IResult> GetShared(string feed, string format, FeedFilter filter, FeedFiles files, HttpContext http) =>
         Get(feed, format, filter, files, http);
@@ -89,26 +96,52 @@ internal sealed class SyndicationEndpoints : IEndpoints
     private static Task<IResult> GetArchiveOfMembers(NetworkId id, string archive, FeedFilter filter, FeedFiles files, HttpContext http) =>
         GetArchive(FeedId.OfMembers(id).Value, archive, filter, files, http);
 
-    private static async Task<IResult> Get(string name, string extension, FeedFilter filter, FeedFiles files, HttpContext http) =>
-        FeedFormat.Find(extension) is not { } format ? GatewayProblems.RouteNotFound
-        : FeedId.TryFrom(name, out var feed) && await files.Find(feed, format, filter, http) is { } file ? file
-        : FeedEndpoints.NotFound;
+    private static Task<IResult> Get(string name, string extension, FeedFilter filter, FeedFiles files, HttpContext http) =>
+        Get(FeedId.TryFrom(name, out var feed) ? PublicList.Of(feed) : null, extension, filter.Selection, filter.Page, files, http);
 
-    private static async Task<IResult> GetArchive(string name, string archive, FeedFilter filter, FeedFiles files, HttpContext http) =>
-        FeedId.TryFrom(name, out var feed) && await files.Archive(feed, archive, filter, http) is { } file ? file : FeedEndpoints.NotFound;
-
-    private static async Task<FeedFile> GetOpml(WallFilter filter, IGrainFactory grains, HttpContext http)
+    private static async Task<IResult> Get(
+        PublicList? list, string extension, Selection selection, Page page, FeedFiles files, HttpContext http)
     {
-        var changed = await grains.SyndicationQueries.NamedChanged(http.RequestAborted);
-        return FeedFile.Of(OpmlList.Write(await All(grains, http.RequestAborted), FeedAddresses.Of(http.Request), FeedWords.In(filter.Language)),
-            OpmlList.MediaType, changed);
+        if (FeedFormat.Find(extension) is not { } format)
+        {
+            return GatewayProblems.RouteNotFound;
+        }
+
+        if (list is null)
+        {
+            return FeedEndpoints.NotFound;
+        }
+
+        FeedRequest request = new(list, selection, page, format, FeedAddresses.Of(http.Request).Site);
+        return await files.Get(request, http.Caller(), http.RequestAborted);
     }
 
-    private static async Task<FeedFile> GetFeedsPage(WallFilter filter, IGrainFactory grains, HttpContext http)
+    private static async Task<IResult> GetArchive(string name, string archive, FeedFilter filter, FeedFiles files, HttpContext http)
+    {
+        if (!FeedId.TryFrom(name, out var feed))
+        {
+            return FeedEndpoints.NotFound;
+        }
+
+        var site = FeedAddresses.Of(http.Request).Site;
+        FeedRequest request = new(PublicList.Of(feed), filter.Selection, filter.Page, FeedFormat.Atom, site);
+        return await files.Archive(request, archive, http.Caller(), http.RequestAborted);
+    }
+
+    private static Task<IResult> GetOpml(WallFilter filter, IGrainFactory grains, TimeProvider clock, HttpContext http) =>
+        GetDirectory(OpmlList.Write, OpmlList.MediaType, filter, grains, clock.GetUtcNow(), http);
+
+    private static Task<IResult> GetFeedsPage(WallFilter filter, IGrainFactory grains, TimeProvider clock, HttpContext http) =>
+        GetDirectory(HtmlPages.Of, FeedFormat.Html.MediaType, filter, grains, clock.GetUtcNow(), http);
+
+    private static async Task<IResult> GetDirectory(
+        Func<IReadOnlyList<NamedFeed>, FeedAddresses, FeedWords, byte[]> write, string mediaType, WallFilter filter,
+        IGrainFactory grains, DateTimeOffset now, HttpContext http)
     {
         var changed = await grains.SyndicationQueries.NamedChanged(http.RequestAborted);
-        return FeedFile.Of(HtmlPages.Of(await All(grains, http.RequestAborted), FeedAddresses.Of(http.Request), FeedWords.In(filter.Language)),
-            FeedFormat.Html.MediaType, changed);
+        var feeds = await All(grains, http.RequestAborted);
+        var content = write(feeds, FeedAddresses.Of(http.Request), FeedWords.In(filter.Language));
+        return PreparedResponse.Of(content, mediaType, ModificationDate.Of(changed, now));
     }
 
     private static async Task<IResult> GetUpdatePage(UpdateId id, WallFilter filter, IGrainFactory grains, SitePages pages, HttpContext http)

@@ -14,6 +14,12 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>The number of changes in an archive page.</summary>
     const int ArchiveSize = 100;
 
+    /// <summary>Returns a page of a feed, whole or selected.</summary>
+    [Alias("read")] Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
+
+    /// <summary>Returns the time of the last event of a feed or of the last public change, whichever is later.</summary>
+    [Alias("last-modified")] Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation);
+
     /// <summary>Returns the subscription document: the newest entries, and all changes since the newest archive page.</summary>
     [Alias("document")] Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation);
 
@@ -33,7 +39,7 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>Returns what has left a selection lately and, if asked for, what has changed in it.</summary>
     [Alias("changes")] Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation);
 
-    /// <summary>Returns when a feed last changed, as an upper bound for <c>Last-Modified</c>; null if it never did.</summary>
+    /// <summary>Returns when a feed last changed; null if it never did.</summary>
     [Alias("changed")] Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation);
 
     /// <summary>Returns the feeds of centres by id, then those of networks by id, after a cursor.</summary>

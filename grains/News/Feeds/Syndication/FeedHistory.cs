@@ -48,6 +48,18 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
         row => row.TimeOrNull("at"), cancellation)).FirstOrDefault();
 
+    /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
+    public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
+    {
+        var times = await readModel.Query(
+            $"""
+            SELECT at FROM (SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1) own
+            UNION ALL SELECT at FROM (SELECT at FROM change ORDER BY seq DESC LIMIT 1) latest
+            """,
+            row => row.TimeOrNull("at"), cancellation);
+        return times.Max();
+    }
+
     private static ImmutableArray<EntryChange> LastOfEach(ImmutableArray<RecordedEvent> events)
     {
         HashSet<UpdateId> seen = [];

@@ -2,60 +2,19 @@ using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Pictures;
-using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Feeds.Syndication;
 
-/// <summary>
-/// Reads feed entries from the read model, with their complete texts and the names of the owner and co-publishers. Leaves out redacted texts.
-/// </summary>
+/// <summary>Gives entries, tombstones and feeds the names that documents show.</summary>
 internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
 {
-    private const string Entries = $"""
-        SELECT e.place AS place, e.stands AS stands, e.returned AS returned, e.update_id AS update_id, e.revision AS revision,
-          u.owner AS owner, u.published AS published, u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags,
-          u.imported_from AS imported_from, l.body AS via, v.place AS variant, v.language AS language, c.title AS title, c.summary AS summary, c.body AS body,
-          a.body AS attached, (SELECT j.at FROM journal j WHERE j.stream = 'feed/f:' || @p0 AND j.version = e.place) AS joined, {StoredPictures.Columns}
-        """;
-
-    private const string Texts = """
-        JOIN update_row u ON u.id = e.update_id
-        JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
-        JOIN content c ON c.stream = 'update/u:' || e.update_id AND c.hash = v.hash AND NOT c.redacted
-        LEFT JOIN content l ON l.stream = 'update/u:' || e.update_id AND l.hash = u.link_hash AND NOT l.redacted
-        LEFT JOIN content a ON a.stream = 'update/u:' || e.update_id AND a.hash = u.attached AND NOT a.redacted
-        LEFT JOIN picture p ON p.id = u.picture
-        """;
-
-    /// <summary>The entries of a feed below a position, in its order.</summary>
-    public async Task<ImmutableArray<SyndicatedEntry>> Below(FeedId feed, long place, int limit, CancellationToken cancellation) => await Read(
-        new(
-            $"""
-            {Entries} FROM (
-              SELECT f.place, f.stands, f.returned, f.update_id, f.revision FROM feed_entry f JOIN update_row p ON p.id = f.update_id
-              WHERE f.feed = @p0 AND NOT f.gone AND p.state = 'published' AND (f.stands, f.place) < (@p1, @p2) ORDER BY f.stands DESC, f.place DESC LIMIT @p3) e {Texts}
-            """,
-            [feed.Value, await FeedEntries.Stands(readModel, feed, place, cancellation), place, (long)limit]),
-        cancellation);
-
-    /// <summary>The entries of these updates in a feed.</summary>
-    public async Task<ImmutableArray<SyndicatedEntry>> Of(FeedId feed, IReadOnlyCollection<UpdateId> updates, CancellationToken cancellation)
+    /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
+    public async Task<ImmutableArray<SyndicatedEntry>> Of(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
     {
-        if (updates.Count == 0)
-        {
-            return [];
-        }
-
-        var wanted = Statements.In(
-            """
-            SELECT f.place, f.stands, f.returned, f.update_id, f.revision FROM feed_entry f JOIN update_row p ON p.id = f.update_id
-            WHERE f.feed = @p0 AND NOT f.gone AND p.state = 'published' AND f.update_id IN
-            """,
-            updates.Select(it => it.Value), feed.Value);
-        return await Read(new($"{Entries} FROM ({wanted.Sql}) e {Texts}", wanted.Values), cancellation);
+        var names = await Names(rows.SelectMany(it => it.Entry.Centres), cancellation);
+        return [.. rows.Where(it => !it.Entry.Texts.IsEmpty).Select(it => Of(it, names))];
     }
 
     /// <summary>Describes updates that were removed: the owner, and the update that each was merged into.</summary>
@@ -139,62 +98,33 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
 
     private static NamedFeed Of(FeedId feed, NetworkProfile profile) => new(feed, profile.Name);
 
-    private async Task<ImmutableArray<SyndicatedEntry>> Read(Statement query, CancellationToken cancellation)
+    private static SyndicatedEntry Of(EntryRow row, ImmutableDictionary<OrganisationId, string> names)
     {
-        var rows = await readModel.Query(query, Row.Of, cancellation);
-        var names = await Names(rows.SelectMany(it => it.Centres), cancellation);
-        return [.. rows.GroupBy(it => it.Update).Select(it => it.First().With(it, names)).OrderByDescending(it => (it.Stands, it.Place))];
+        var entry = row.Entry;
+        var body = row.Body!;
+        var texts = entry.Texts.Zip(body.Texts, (text, whole) => new SyndicatedText(text.Language, text.Title, text.Summary, whole));
+        return new(
+            Place: entry.Place,
+            Update: entry.Update,
+            Revision: entry.Revision,
+            Texts: [.. texts],
+            Published: entry.Published,
+            Revised: entry.Revised,
+            Centres: [.. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)))],
+            Topics: entry.Topics,
+            Tags: entry.Tags,
+            IsImported: entry.IsImported,
+            Via: body.Via,
+            Stands: entry.Stands,
+            Picture: entry.Picture,
+            Returned: body.HasReturned ? body.Joined : null)
+        {
+            Joined = row.Arrived ?? (Standing.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
+            Files = body.Attached.Files,
+            Media = body.Attached.Media,
+        };
     }
 
     /// <summary>The part of a profile that centres and networks have in common.</summary>
     private sealed record ProfileName(string Name);
-
-    private sealed record Row(
-        long Place, long Stands, bool HasReturned, UpdateId Update, int Revision, DateTimeOffset Published, DateTimeOffset? Revised,
-        ImmutableArray<OrganisationId> Centres, ImmutableArray<string> Topics, ImmutableArray<string> Tags, bool IsImported, string? Via, long Variant,
-        SyndicatedText Text, ShownPicture? Picture, Attachments Attached, DateTimeOffset? Joined)
-    {
-        public static Row Of(IRow row) => new(
-            Place: row.Long("place"),
-            Stands: row.Long("stands"),
-            HasReturned: row.Bool("returned"),
-            Update: new(row.Text("update_id")),
-            Revision: (int)row.Long("revision"),
-            Published: row.Time("published"),
-            Revised: row.TimeOrNull("revised"),
-            Centres: [
-                new(row.Text("owner")),
-                .. JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")).Accepted,
-            ],
-            Topics: JournalJson.Read<ImmutableArray<string>>(row.Text("topics")),
-            Tags: JournalJson.Read<ImmutableArray<string>>(row.Text("tags")),
-            IsImported: row.TextOrNull("imported_from") is not null,
-            Via: row.TextOrNull("via"),
-            Variant: row.Long("variant"),
-            Text: new(row.Text("language"), row.Text("title"), row.Text("summary"), row.Text("body")),
-            Picture: StoredPictures.Of(row),
-            Attached: Attachments.Of(row.TextOrNull("attached")),
-            Joined: row.TimeOrNull("joined"));
-
-        public SyndicatedEntry With(IEnumerable<Row> variants, ImmutableDictionary<OrganisationId, string> names) => new(
-            Place: Place,
-            Update: Update,
-            Revision: Revision,
-            Texts: [.. variants.OrderBy(it => it.Variant).Select(it => it.Text)],
-            Published: Published,
-            Revised: Revised,
-            Centres: [.. Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)))],
-            Topics: Topics,
-            Tags: Tags,
-            IsImported: IsImported,
-            Via: Via,
-            Stands: Stands,
-            Picture: Picture,
-            Returned: HasReturned ? Joined : null)
-        {
-            Joined = Standing.IsOld(Stands, Place) ? null : Joined,
-            Files = Attached.Files,
-            Media = Attached.Media,
-        };
-    }
 }

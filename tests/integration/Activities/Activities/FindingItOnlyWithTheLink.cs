@@ -43,7 +43,6 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         Assert.Contains("Gruppeintervju", await gateway.Public.Http.GetStringAsync(new Uri(gateway.Public.Http.BaseAddress!, $"/pamelding/{id}")));
         (await gateway.Public.Get($"/calendars/appointments/{id}.ics")).IsStatus(200);
 
-        // The cache of pages follows public changes, and this is none.
         (await gateway.Operator.Patch(
             $"/v1/activities/{id}", new { profile = new { kind = "dialogue", title = "Ny tittel" } }, ("If-Match", "*"))).IsStatus(200);
         Assert.Contains("Ny tittel", Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).Body), StringComparison.Ordinal);

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Api;
-using NetworkBackend.Api.Site;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Gateway.Running;
@@ -42,7 +41,6 @@ public class AgreeingOnWhatIsOn
 
     private static async Task Compare(MondayMorning gateway, RandomNetwork network, DateOnly monday)
     {
-        gateway.Services.GetRequiredService<SiteVersion>().Forget();
         AgendaOutputs outputs = new(gateway);
         var last = monday.AddDays(RandomNetwork.Days - 1);
         var period = $"from={RandomNetwork.Text(monday)}&to={RandomNetwork.Text(last)}";

@@ -39,7 +39,6 @@ public sealed class RandomPins
     {
         HandClock clock = new(noon);
         FeedEntries entries = new(storage.Rows);
-        FeedNewest newest = new(entries, TestClock.Provider);
         Story story = new(storage, new(entries, storage.Events, clock), clock, random);
         Model model = new();
         for (var step = 0; step < Steps; step++)
@@ -52,14 +51,9 @@ public sealed class RandomPins
 
             Assert.Equal(model.Pinned.Select(it => (it.Update, (DateTimeOffset?)it.Until)).Order(),
                 (await entries.State(feed, none)).Pins.Select(it => (it.Update.Value, (DateTimeOffset?)it.Until)).Order());
-            var shown = await newest.Get(feed, none);
+            var shown = await entries.Window(feed, IFeedGrain.WindowSize, none);
             Assert.Equal(model.Version, shown.Version);
             model.IsShownAs(shown.Entries, shown.Pinned);
-            if (step % 25 == 0)
-            {
-                var anew = await new FeedNewest(entries, TestClock.Provider).Get(feed, none);
-                model.IsShownAs(anew.Entries, anew.Pinned);
-            }
         }
 
         Assert.True(model.EverOldPinned, "a pin outside the window is what this is for");
@@ -187,7 +181,7 @@ public sealed class RandomPins
         {
             var places = _present.OrderByDescending(it => it.Value.Place).Select(it => (it.Key, it.Value.Place, it.Value.Until)).ToArray();
             Assert.Equal(places.Take(entries.Length), entries.Select(it => (it.Update.Value, (it.Stands, it.Place), it.PinnedUntil)));
-            Assert.True(entries.Length >= Math.Min(places.Length, IFeedGrain.WindowSize / 2));
+            Assert.True(entries.Length >= Math.Min(places.Length, IFeedGrain.WindowSize));
             Assert.Equal(Pinned, pinned.Select(it => (it.Update.Value, (it.Stands, it.Place), it.PinnedUntil!.Value)));
             Assert.All(pinned, it => Assert.Equal(it.Update.Value, it.Texts.Single().Title));
             EverOldPinned |= pinned.Any(it => it.Stands < entries[^1].Stands);

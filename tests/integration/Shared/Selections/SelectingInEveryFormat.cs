@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Api.Site;
 using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
 using NetworkBackend.Tests.Faults;
@@ -41,7 +40,6 @@ public sealed partial class SelectingInEveryFormat
             // News comes first, because activities and responses announce themselves there.
             await WriteAndCompareNews();
             await WriteAgendaAndResponses();
-            gateway.Services.GetRequiredService<SiteVersion>().Forget();
             await Compare(PublicList.Agenda, ["drop-in", "course", "seminar"], content.Today.AddDays(1));
             await Compare(PublicList.Responses, [], content.Today.AddDays(-3));
         }

@@ -1,10 +1,10 @@
-namespace NetworkBackend.Feeds;
+namespace NetworkBackend.Changes;
 
 /// <summary>
-/// The gateways that cache a feed. Each may serve its copy for <see cref="IFeedGrain.Lease"/> after it sent the last call that was answered. So a change has
-/// reached everybody when each gateway has called again, or its lease has expired. One instance for each activation.
+/// The gateways that have a cache. Each may serve it for a lease after it sent the last call that was answered. So a
+/// change has reached everybody when each gateway has called again, or its lease has expired. One for each activation.
 /// </summary>
-internal sealed class FeedFollowers(TimeProvider clock)
+internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
 {
     private readonly Dictionary<string, Follower> _followers = new(StringComparer.Ordinal);
     private TaskCompletionSource _came = new();
@@ -35,21 +35,15 @@ internal sealed class FeedFollowers(TimeProvider clock)
         while (_followers.Where(it => it.Value.Shows < version).ToArray() is { Length: > 0 } behind)
         {
             var (gateway, last) = behind.MinBy(it => it.Value.Came);
-            var left = IFeedGrain.Lease - clock.GetElapsedTime(last.Came);
+            var left = lease - clock.GetElapsedTime(last.Came);
             if (left <= TimeSpan.Zero)
             {
                 _followers.Remove(gateway);
                 continue;
             }
 
-            try
-            {
-                await _came.Task.WaitAsync(left, clock);
-            }
-            catch (TimeoutException)
-            {
-                // The lease has expired.
-            }
+            await _came.Task.WaitAsync(left, clock)
+                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -1,19 +1,20 @@
+using NetworkBackend.Changes;
 using NetworkBackend.Feeds;
 using NetworkBackend.Tests.Simulation.Time;
 
-namespace NetworkBackend.Tests.Feeds;
+namespace NetworkBackend.Tests.Changes;
 
 /// <summary>A change is answered once no gateway can show the feed from before it.</summary>
-public class FollowersOfAFeed
+public class GatewaysWithLeases
 {
     private readonly Turns turns = new(new(1));
     private readonly Place place;
-    private readonly FeedFollowers followers;
+    private readonly GatewayLeases followers;
 
-    public FollowersOfAFeed()
+    public GatewaysWithLeases()
     {
         place = new(turns, "here");
-        followers = new(new PlaceClock(turns, place));
+        followers = new(IFeedGrain.Lease, new PlaceClock(turns, place));
     }
 
     [Fact]

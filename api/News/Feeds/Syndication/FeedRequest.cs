@@ -1,0 +1,30 @@
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Selections;
+
+namespace NetworkBackend.Api.Feeds.Syndication;
+
+/// <summary>All that a feed's document depends on besides the data, whether a reader or WebSub asks for it.</summary>
+/// <param name="List">The list.</param>
+/// <param name="Selection">The selection, with the language.</param>
+/// <param name="Page">The page.</param>
+/// <param name="Format">The format.</param>
+/// <param name="Site">The scheme and host of its links.</param>
+internal sealed record FeedRequest(PublicList List, Selection Selection, Page Page, FeedFormat Format, string Site)
+{
+    /// <summary>True for subscribers. They keep what earlier deliveries had, so they also get older entries that have changed.</summary>
+    public bool IsForSubscribers { get; init; }
+
+    public FeedAddresses Addresses => new(Site);
+
+    /// <summary>True for a page after the first.</summary>
+    public bool IsLater => Page.After is not null;
+
+    /// <summary>The URL of this page.</summary>
+    public string Url => Page.After is { } after ? Site + Page.Next(after) : FirstPage(Format);
+
+    /// <summary>The URL of the WebSub hub; null for feeds of members, which are not distributed.</summary>
+    public string? Hub => List.Feed?.MembersOf is null ? Addresses.Hub : null;
+
+    /// <summary>The URL of the first page in a format.</summary>
+    public string FirstPage(FeedFormat format) => $"{Site}/feeds/{List.Name}.{format.Extension}{Page.Query}";
+}

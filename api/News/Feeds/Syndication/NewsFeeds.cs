@@ -1,0 +1,78 @@
+using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Feeds;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Api.Feeds.Syndication;
+
+/// <summary>The queries for documents of news: whole feeds, selections and archives.</summary>
+internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISingleton
+{
+    public async Task<FeedOutput> Read(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    {
+        var feed = request.List.Feed!.Value;
+        FeedFilter filter = new(request.Selection, request.Page);
+        var modified = await LastModified(feed, cancellation);
+        var page = await grains.SyndicationQueries.Read(filter.QueryOf(feed), ExtrasOf(request), cancellation);
+        var output = OutputOf(request, page);
+        var selected = request.Selection.IsAll ? [] : output.Words.NamesOf(feed, request.Selection, at);
+        return output with
+        {
+            Title = output.Words.TitleOf(page.Feed, selected),
+            NextPath = filter.PathAfter(page.Next),
+            LastModified = modified,
+        };
+    }
+
+    /// <summary>The archive with a number; null if it is not complete yet.</summary>
+    public async Task<FeedOutput?> Archive(FeedRequest request, long number, CancellationToken cancellation)
+    {
+        var feed = request.List.Feed!.Value;
+        var modified = await LastModified(feed, cancellation);
+        if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is not { } archive)
+        {
+            return null;
+        }
+
+        var name = await grains.SyndicationQueries.NameOf(feed, cancellation);
+        SyndicatedPage page = new(name, archive.Entries, archive.Gone, Next: null, archive.Changed, archive.Previous);
+        return OutputOf(request, page) with { Archive = archive.Link, LastModified = modified };
+    }
+
+    /// <summary>The path of the archive with a number. While that is not complete, its entries are in the feed itself.</summary>
+    public async Task<string?> PathOfArchive(FeedRequest request, long number, CancellationToken cancellation)
+    {
+        var feed = request.List.Feed!.Value;
+        if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is { } archive)
+        {
+            return FeedAddresses.Here.Of(feed, archive.Link, request.Page.Query);
+        }
+
+        var current = await grains.SyndicationQueries.Document(feed, newest: 1, cancellation);
+        var isNext = number == 1 + (current.Previous?.Number ?? 0);
+        return isNext ? FeedAddresses.Here.Of(feed, FeedFormat.Atom, request.Page.Query) : null;
+    }
+
+    /// <summary>Read before the content, so that a document never claims to be newer than it is.</summary>
+    private async Task<ModificationDate?> LastModified(FeedId feed, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        return ModificationDate.Of(await grains.SyndicationQueries.LastModified(feed, cancellation), now);
+    }
+
+    private static FeedExtras ExtrasOf(FeedRequest request) =>
+        request.Format.Extras | (request.IsForSubscribers ? FeedExtras.ChangedInSelection : FeedExtras.None);
+
+    private static FeedOutput OutputOf(FeedRequest request, SyndicatedPage page)
+    {
+        var words = FeedWords.In(request.Selection.Language);
+        var entries = page.Entries.Select(it => FeedOutputEntry.Of(it, request));
+        FeedOutput output = new(request, words.TitleOf(page.Feed), [.. entries], NextPath: null);
+        return output with
+        {
+            Description = words.Feeds,
+            Changed = page.Changed ?? page.Gone.Select(it => (DateTimeOffset?)it.When).Append(output.Changed).Max(),
+            Gone = page.Gone,
+            Previous = page.Previous,
+        };
+    }
+}

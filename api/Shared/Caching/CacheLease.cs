@@ -1,0 +1,85 @@
+using NetworkBackend.Changes;
+
+namespace NetworkBackend.Api.Caching;
+
+/// <summary>
+/// Follows the public version with one long poll, and begins an empty store for each. A write is answered only when
+/// every gateway has called with its version, or has lost its lease. Thread-safe.
+/// </summary>
+internal sealed partial class CacheLease(
+    IGrainFactory grains, GatewayOptions options, IHostApplicationLifetime lifetime, TimeProvider clock, ILogger<CacheLease> log)
+    : BackgroundService, ISingleton
+{
+    private static readonly TimeSpan retryPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan sweepInterval = TimeSpan.FromMinutes(1);
+
+    private readonly string name = Guid.NewGuid().ToString("N");
+    private volatile Grant? grant;
+
+    /// <summary>The responses that may be served now; null without a lease.</summary>
+    public ResponseStore? Store =>
+        grant is { } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held.Store : null;
+
+    /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
+    public async Task Hold(IPublicVersionGrain grain, CancellationToken stopping)
+    {
+        while (!stopping.IsCancellationRequested)
+        {
+            if (!await TryRenew(grain, stopping))
+            {
+                // Nothing signals when the grain is reachable again. Meanwhile, all requests go to the silos.
+                await Task.Delay(retryPause, clock, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+
+        grant = null;
+        await Leave(grain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // if this fails, the lease expires
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        // The silo of this process stops before this service does.
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken, lifetime.ApplicationStopping);
+        TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var whenStarted = lifetime.ApplicationStarted.Register(started.SetResult);
+        await started.Task.WaitAsync(stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!stopping.IsCancellationRequested)
+        {
+            await using var sweeper = clock.CreateTimer(_ => Store?.RemoveExpired(clock.GetUtcNow()), null, sweepInterval, sweepInterval);
+            await Hold(grains.PublicVersion, stopping.Token);
+        }
+    }
+
+    private async Task<bool> TryRenew(IPublicVersionGrain grain, CancellationToken stopping)
+    {
+        var held = grant;
+        var asked = clock.GetTimestamp();
+        try
+        {
+            var version = await grain.Follow(name, held?.Version, stopping).WaitAsync(IPublicVersionGrain.Lease, clock, stopping);
+            grant = new(version, asked, version == held?.Version ? held.Store : new(options));
+            return true;
+        }
+        catch (Exception failure)
+        {
+            grant = null;
+            if (held is not null && !stopping.IsCancellationRequested)
+            {
+                Lost(failure.GetType().Name);
+            }
+
+            return false;
+        }
+    }
+
+    private async Task Leave(IPublicVersionGrain grain) =>
+        await grain.Leave(name, CancellationToken.None).WaitAsync(retryPause, clock);
+
+    [LoggerMessage(10, LogLevel.Warning, "The long poll for changes failed ({Cause}); nothing is cached until it works again")]
+    private partial void Lost(string cause);
+
+    /// <param name="Version">The version.</param>
+    /// <param name="Asked">When the call was sent, as a timestamp. The grain counts from its arrival, which is later.</param>
+    /// <param name="Store">The responses of that version.</param>
+    private sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store);
+}

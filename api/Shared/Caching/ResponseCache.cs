@@ -1,0 +1,100 @@
+using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Addresses;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Limits;
+using NetworkBackend.Api.Http.Problems;
+
+namespace NetworkBackend.Api.Caching;
+
+/// <summary>The one cache of public responses: pages, feeds, calendars and lists. Thread-safe.</summary>
+internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, RateLimits limits, TimeProvider clock)
+    : IPageCache, ISingleton
+{
+    public Task? TryServe(HttpContext http)
+    {
+        if (CacheKey.Of(http) is not { } key || lease.Store?.Find(key, clock.GetUtcNow()) is not { } response)
+        {
+            return null;
+        }
+
+        var isNegotiated = http.Request.Headers.Accept.Count > 0 && response.Representation.MediaType == "application/json";
+        if (isNegotiated && !ContentNegotiationMiddleware.TakesJson(http.Request))
+        {
+            return null;
+        }
+
+        var wait = limits.Take(http, RateLimitKind.Read, price: response.Cost);
+        return wait > 0 ? GatewayProblems.TooMany(wait).ExecuteAsync(http) : response.Serve(http, isPrivate: false);
+    }
+
+    /// <summary>Finds a response, or renders and keeps it. Concurrent requests for an address render it once.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="render">Reads the data, and writes the response. Problems and redirects are not kept.</param>
+    /// <param name="waiting">Stops waiting for others.</param>
+    public async Task<IResult> Get(CacheRequest request, Func<Task<IResult>> render, CancellationToken waiting)
+    {
+        if (await Find(request.Key, waiting) is { } cached)
+        {
+            return cached;
+        }
+
+        if (!request.IsDocument)
+        {
+            return await Render(request, render);
+        }
+
+        request.Slot?.Leave();
+        using var turn = await limiter.Enter(request.Client, waiting);
+        if (turn is null)
+        {
+            return GatewayProblems.Overloaded;
+        }
+
+        // Another request may have rendered it meanwhile.
+        return await Find(request.Key, waiting) ?? await Render(request, render);
+    }
+
+    private async ValueTask<PreparedResponse?> Find(CacheKey? address, CancellationToken waiting)
+    {
+        if (address is not { } key || lease.Store is not { } store)
+        {
+            return null;
+        }
+
+        if (store.Rendering.TryGetValue(key, out var rendering))
+        {
+            await rendering.WaitAsync(waiting);
+        }
+
+        return store.Find(key, clock.GetUtcNow());
+    }
+
+    private async Task<IResult> Render(CacheRequest request, Func<Task<IResult>> render)
+    {
+        // The store is chosen before any data is read. After a write meanwhile, no new request looks into it.
+        if (request.Key is not { } key || lease.Store is not { } store)
+        {
+            return await render();
+        }
+
+        var started = clock.GetUtcNow();
+        TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        store.Rendering.TryAdd(key, done.Task);
+        try
+        {
+            var result = await render();
+            if ((result as IPreparable)?.Prepare() is not { } response)
+            {
+                return result;
+            }
+
+            store.Add(key, response with { Cost = request.Cost }, started);
+            return response;
+        }
+        finally
+        {
+            store.Rendering.TryRemove(KeyValuePair.Create(key, done.Task));
+            done.SetResult();
+        }
+    }
+}

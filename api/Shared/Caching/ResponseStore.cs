@@ -1,0 +1,178 @@
+using System.Collections.Concurrent;
+using NetworkBackend.Api.Http.Answers;
+
+namespace NetworkBackend.Api.Caching;
+
+/// <summary>
+/// The responses of one public version, within a memory limit. A new one is on probation, and outlasts it only if it is
+/// read again. So addresses that are asked for once push out each other, and not the popular ones. Thread-safe.
+/// </summary>
+internal sealed class ResponseStore(GatewayOptions options)
+{
+    public const long MostBytes = 96_000_000;
+
+    private const long ProbationBytes = MostBytes / 4;
+
+    /// <summary>What an entry takes besides its bodies and its address.</summary>
+    private const int Overhead = 1000;
+
+    /// <summary>How many rounds of eviction a response can outlast without a new reader.</summary>
+    private const int MostCredit = 15;
+
+    private readonly ConcurrentDictionary<CacheKey, Entry> entries = new();
+    private readonly Lock gate = new();
+    private readonly LinkedList<Entry> probation = new();
+    private readonly LinkedList<Entry> popular = new();
+    private readonly Dictionary<string, int> responsesOfFeeds = new(StringComparer.Ordinal);
+    private readonly TimeSpan feedIdleTime = TimeSpan.FromMinutes(options.FeedIdleMinutes);
+    private long bytes;
+    private long bytesOnProbation;
+
+    /// <summary>The responses that are being rendered. Their tasks never fail.</summary>
+    public ConcurrentDictionary<CacheKey, Task> Rendering { get; } = new();
+
+    public static DateTimeOffset NextMinute(DateTimeOffset time) =>
+        time.AddTicks(TimeSpan.TicksPerMinute - (time.UtcTicks % TimeSpan.TicksPerMinute));
+
+    public PreparedResponse? Find(CacheKey key, DateTimeOffset now)
+    {
+        if (!entries.TryGetValue(key, out var entry) || !IsValid(entry, now))
+        {
+            return null;
+        }
+
+        // Concurrent readers may lose an increment, which does not matter.
+        entry.Credit = Math.Min(entry.Credit + 1, MostCredit);
+        entry.LastRead = now.UtcTicks;
+        return entry.Response;
+    }
+
+    /// <param name="key">The address.</param>
+    /// <param name="response">The response.</param>
+    /// <param name="made">When its rendering began.</param>
+    public void Add(CacheKey key, PreparedResponse response, DateTimeOffset made)
+    {
+        Entry entry = new(key, response, made);
+        lock (gate)
+        {
+            if (entries.TryGetValue(key, out var expired))
+            {
+                entry.Credit = expired.Credit;
+                Remove(expired);
+            }
+
+            if (!IsValid(entry, made) || !TryCountFeed(response.Feed))
+            {
+                return;
+            }
+
+            entries[key] = entry;
+            Enqueue(entry, probation);
+            while (bytes > MostBytes)
+            {
+                EvictOrPromote();
+            }
+        }
+    }
+
+    /// <summary>Frees the memory of responses that can no longer be served.</summary>
+    public void RemoveExpired(DateTimeOffset now)
+    {
+        lock (gate)
+        {
+            foreach (var (_, entry) in entries.Where(it => !IsValid(it.Value, now)))
+            {
+                Remove(entry);
+            }
+        }
+    }
+
+    /// <summary>A response from the future is of a clock that has been set back since.</summary>
+    private bool IsValid(Entry entry, DateTimeOffset now)
+    {
+        var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastRead >= feedIdleTime.Ticks;
+        return entry.Made <= now && now < entry.Expires && !isIdleFeed;
+    }
+
+    private bool TryCountFeed(string? feed)
+    {
+        if (feed is null)
+        {
+            return true;
+        }
+
+        if (!responsesOfFeeds.TryGetValue(feed, out var responses) && responsesOfFeeds.Count >= options.FeedsFollowed)
+        {
+            return false;
+        }
+
+        responsesOfFeeds[feed] = responses + 1;
+        return true;
+    }
+
+    private void EvictOrPromote()
+    {
+        var queue = bytesOnProbation > ProbationBytes ? probation : popular;
+        var oldest = queue.First!.Value;
+        if (oldest.Credit == 0)
+        {
+            Remove(oldest);
+            return;
+        }
+
+        oldest.Credit--;
+        Dequeue(oldest);
+        Enqueue(oldest, popular);
+    }
+
+    private void Remove(Entry entry)
+    {
+        entries.TryRemove(entry.Key, out _);
+        Dequeue(entry);
+        if (entry.Response.Feed is { } feed)
+        {
+            responsesOfFeeds[feed]--;
+            if (responsesOfFeeds[feed] == 0)
+            {
+                responsesOfFeeds.Remove(feed);
+            }
+        }
+    }
+
+    private void Enqueue(Entry entry, LinkedList<Entry> queue)
+    {
+        entry.Node = queue.AddLast(entry);
+        bytes += entry.Size;
+        bytesOnProbation += queue == probation ? entry.Size : 0;
+    }
+
+    private void Dequeue(Entry entry)
+    {
+        var queue = entry.Node!.List!;
+        queue.Remove(entry.Node);
+        bytes -= entry.Size;
+        bytesOnProbation -= queue == probation ? entry.Size : 0;
+    }
+
+    private sealed class Entry(CacheKey key, PreparedResponse response, DateTimeOffset made)
+    {
+        public CacheKey Key { get; } = key;
+
+        public PreparedResponse Response { get; } = response;
+
+        public DateTimeOffset Made { get; } = made;
+
+        public DateTimeOffset Expires { get; } = response.Expires ?? NextMinute(made);
+
+        /// <summary>The body counts twice, for its two compressed forms.</summary>
+        public long Size { get; } = Overhead + (2L * response.Representation.Body.Length)
+            + (sizeof(char) * (key.Host.Length + key.Target.Length + (response.Links?.Length ?? 0)));
+
+        /// <summary>In ticks, which are written atomically.</summary>
+        public long LastRead { get; set; } = made.UtcTicks;
+
+        public int Credit { get; set; }
+
+        public LinkedListNode<Entry>? Node { get; set; }
+    }
+}

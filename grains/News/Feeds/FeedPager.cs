@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using NetworkBackend.Selections;
+using NetworkBackend.Selections.News;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Feeds;
+
+/// <summary>Finds the entries of a page, for every format. A whole feed has its own order, and a selection that of arrival.</summary>
+internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingleton
+{
+    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> Page(
+        FeedQuery query, bool withBodies, CancellationToken cancellation)
+    {
+        if (!query.Selection.IsAll)
+        {
+            return await ByArrival(query, withBodies, cancellation);
+        }
+
+        var limit = query.Limit;
+        var found = await entries.Below(query.Feed, query.After?.Place ?? long.MaxValue, limit + 1, withBodies, cancellation);
+        return found.Length > limit ? (found[..limit], new FeedCursor(found[limit - 1].Entry.Place)) : (found, null);
+    }
+
+    /// <summary>A page by when its entries entered the selection, also if that leaves nothing out.</summary>
+    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ByArrival(
+        FeedQuery query, bool withBodies, CancellationToken cancellation)
+    {
+        var before = query.After?.Arrival;
+        if (query.After?.Place is { } place)
+        {
+            var feedOfPlace = withBodies ? FeedOfOldFileCursors(query.Feed, query.Selection) : query.Feed;
+            before = await CursorAt(feedOfPlace, query.Selection, place, cancellation);
+        }
+
+        var selected = await news.Of(query.Feed, query.Selection, cancellation);
+        var (arrivals, next) = await selected.Page(before, query.Limit, cancellation);
+        var rows = await RowsOf(query.Feed, arrivals, withBodies, cancellation);
+        return (rows, next is null ? null : new FeedCursor(Arrival: next));
+    }
+
+    /// <summary>The entries of a selection, in the order of the arrivals.</summary>
+    public async Task<ImmutableArray<EntryRow>> RowsOf(
+        FeedId feed, ImmutableArray<Arrival> arrivals, bool withBodies, CancellationToken cancellation)
+    {
+        var rows = await entries.Of(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
+        return [.. arrivals.Join(rows, it => it.Item.Id, it => it.Entry.Update, (arrival, row) => row with { Arrived = arrival.At })];
+    }
+
+    /// <inheritdoc cref="IFeedQueries.CursorAt"/>
+    public async Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation)
+    {
+        if (await entries.JoinedAt(feed, place, cancellation) is not { } update)
+        {
+            return null;
+        }
+
+        var selected = await news.Of(feed, selection, cancellation);
+        return selected.CursorOf(update);
+    }
+
+    /// <summary>Before 0.5.0, a selected file was read along the narrowest feed that it named.</summary>
+    private static FeedId FeedOfOldFileCursors(FeedId feed, Selection selection) => selection switch
+    {
+        { Centres: [var centre] } => FeedId.OfCentre(centre),
+        _ when feed.Centre is not null => feed,
+        { Networks: [var network] } => FeedId.OfNetwork(network),
+        { Topics: [var topic] } => FeedId.OfTopic(topic),
+        _ => feed,
+    };
+}

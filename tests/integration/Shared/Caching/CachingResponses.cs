@@ -1,0 +1,113 @@
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api.Caching;
+using NetworkBackend.Changes;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Silo;
+
+namespace NetworkBackend.Tests.Caching;
+
+/// <summary>A gateway on which no response expires, and nothing is written but by the running test.</summary>
+public sealed class TimelessGateway : RunningGateway
+{
+    protected override void Add(IServiceCollection services) => new SetClock(TestClock.OrdinaryDay).Set(services);
+}
+
+public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessGateway>
+{
+    private readonly ChangingCentre centre = new(gateway);
+
+    [Fact]
+    public async Task covers_every_public_list_and_page()
+    {
+        await centre.Create();
+        foreach (var path in centre.Outputs.Where(it => !it.Contains(centre.Activity, StringComparison.Ordinal)))
+        {
+            await Warm(path);
+        }
+
+        (await gateway.Public.Get("/v1/agenda", ("Accept", "text/csv"))).IsStatus(406);
+    }
+
+    [Fact]
+    public async Task leaves_out_credentials_and_unlisted_activities()
+    {
+        await centre.Create();
+        (await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+        foreach (var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" })
+        {
+            (await gateway.Public.Get(path)).IsStatus(200);
+            Assert.False(IsCached(path));
+        }
+
+        var own = await gateway.Operator.Get("/v1/activities");
+        Assert.False(IsCached("/v1/activities"));
+        await Warm("/v1/activities");
+        Assert.NotEqual(own.Body, (await gateway.Public.Get("/v1/activities")).Body);
+        Assert.Equal(own.Body, (await gateway.Operator.Get("/v1/activities")).Body);
+    }
+
+    [Fact]
+    public async Task answers_while_other_documents_wait_to_be_rendered()
+    {
+        var limiter = gateway.Services.GetRequiredService<RenderLimiter>();
+        await Warm("/feeds/all.atom");
+        IDisposable?[] turns = [await limiter.Enter(new("one", 0, 0), default), await limiter.Enter(new("other", 0, 0), default)];
+        var uncached = gateway.Public.Get("/feeds/all.atom", ("Host", "elsewhere.example"));
+        await Waiting.Until(() => limiter.Spenders > turns.Length);
+
+        // A stalled machine can lose the lease. The request then waits as well.
+        var cached = gateway.Public.Get("/feeds/all.atom");
+        await Waiting.Until(() => cached.IsCompleted || !IsCached("/feeds/all.atom"));
+        Assert.False(uncached.IsCompleted);
+
+        Assert.All(turns, it => it!.Dispose());
+        (await cached).IsStatus(200);
+        (await uncached).IsStatus(200);
+    }
+
+    [Fact]
+    public async Task ends_after_a_sign_up_that_nobody_announces()
+    {
+        await centre.Create();
+        await Warm("/v1/activities?state=full");
+
+        var participant = new { name = "Kari", mode = "physical" };
+        var editor = await gateway.KeyFor(centre.Id, "editor");
+        (await editor.Post($"/v1/activities/{centre.Activity}/registrations", participant)).IsStatus(201);
+
+        await Waiting.Until(async () => (await gateway.Public.Get("/v1/activities?state=full")).Items.Any());
+    }
+
+    [Fact]
+    public async Task holds_back_a_write_and_its_webhook_until_the_lease_of_a_dead_gateway_is_over()
+    {
+        await centre.Create();
+        var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
+        var receiver = new { url = $"{gateway.Public.Http.BaseAddress}health/live" };
+        var webhook = $"/v1/webhooks/{(await editor.Post("/v1/webhooks", receiver)).IsStatus(201).Text("id")}";
+        var sinceLease = Stopwatch.StartNew();
+        await gateway.Services.GetRequiredService<IGrainFactory>().PublicVersion.Follow("dead", known: null, default);
+
+        var write = centre.Rename();
+        var delivery = Waiting.Until(async () => (await editor.Get($"{webhook}/deliveries")).Items.Any());
+        await Task.WhenAny(write, delivery);
+
+        Assert.True(sinceLease.Elapsed >= IPublicVersionGrain.Lease, $"after {sinceLease.Elapsed}");
+        (await write).IsStatus(200);
+        await delivery;
+        await editor.Delete(webhook);
+    }
+
+    private Task Warm(string path) => Waiting.Until(async () =>
+    {
+        (await gateway.Public.Get(path)).IsStatus(200);
+        return IsCached(path);
+    });
+
+    private bool IsCached(string path)
+    {
+        CacheKey key = new(IsHttps: false, gateway.Public.Http.BaseAddress!.Authority, path);
+        return gateway.Services.GetRequiredService<CacheLease>().Store?.Find(key, TestClock.OrdinaryDay) is not null;
+    }
+}

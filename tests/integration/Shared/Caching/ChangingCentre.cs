@@ -1,0 +1,93 @@
+using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Caching;
+
+/// <summary>A centre with one of everything, the addresses that show it, and writes that the public can see.</summary>
+internal sealed class ChangingCentre(RunningGateway gateway)
+{
+    private static readonly (string, string) any = ("If-Match", "*");
+    private static readonly (string, string) isNew = ("If-None-Match", "*");
+    private static readonly string[] week = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+    private static readonly string[] formats = ["rss", "atom", "json", "html"];
+    private static readonly string[] hope = ["hope"];
+
+    private string centre = "";
+    private string update = "";
+    private string offering = "";
+    private int number;
+
+    public string Id => centre;
+
+    public string Activity { get; private set; } = "";
+
+    public string[] Outputs =>
+    [
+        .. formats.SelectMany(it => new[]
+        {
+            $"/feeds/centres/{centre}.{it}", $"/feeds/all.{it}?topic=hope", $"/feeds/activities.{it}", $"/feeds/responses.{it}",
+        }),
+        "/feeds.opml", "/feeds.html", "/v1/feeds/all", "/v1/feeds/all?topic=hope", "/v1/wall", "/v1/tags", "/v1/updates",
+        "/v1/agenda", "/v1/activities", "/v1/offerings", "/v1/doors", "/v1/responses", "/v1/consultations", "/v1/search?q=sak",
+        "/calendars/all.ics", $"/calendars/agenda.ics?centre={centre}&to={Day(7)}", $"/calendars/centres/{centre}.ics",
+        $"/calendars/centres/{centre}/offerings.ics", $"/calendars/activities/{Activity}.ics",
+        "/", "/nn/sentre", $"/sentre/{centre}", "/tilbud", "/nyheter", "/aktiviteter", "/sok?q=sak", "/sitemap.xml",
+        $"/updates/{update}.html",
+    ];
+
+    public Func<Task<Reply>>[] Changes => [Rename, CancelDate, CloseDay, Publish, Revise, Pin, RetitleActivity];
+
+    public async Task Create()
+    {
+        centre = await gateway.Centre();
+        (await WriteHours(isNew)).IsStatus(201);
+        update = (await Publish()).Text("id");
+        offering = (await gateway.Operator.Post("/v1/offerings", new
+        {
+            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, texts = Texts(),
+            times = new[] { new { days = week, starts = "12:00", ends = "14:00" } },
+        })).IsStatus(201).Text("id");
+        Activity = (await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = centre, kind = "course", title = "Kurs", format = "physical", place = "Hamar",
+            starts = $"{Day(3)}T17:00", ends = $"{Day(3)}T19:00", pools = new { physical = new { capacity = 1 } },
+        })).IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, any)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, any)).IsStatus(200);
+    }
+
+    public Task<Reply> Rename() => gateway.Operator.Patch($"/v1/centres/{centre}", new { name = gateway.Name("Huset") }, any);
+
+    public Task<Reply> Withdraw() => gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, any);
+
+    private Task<Reply> CancelDate() =>
+        gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Day(1)}", new { reason = gateway.Name("Sykdom") });
+
+    private Task<Reply> CloseDay() => WriteHours(any);
+
+    private Task<Reply> Publish() =>
+        gateway.Operator.Post("/v1/updates", new { owner = centre, publish = true, topics = hope, texts = Texts() });
+
+    private Task<Reply> Revise() => gateway.Operator.Patch($"/v1/updates/{update}", new { texts = Texts() }, any);
+
+    private Task<Reply> Pin()
+    {
+        number++;
+        return gateway.Operator.Put($"/v1/feeds/all/pins/{update}", new { until = $"{Day(number)}T12:00" });
+    }
+
+    private Task<Reply> RetitleActivity() =>
+        gateway.Operator.Patch($"/v1/activities/{Activity}", new { title = gateway.Name("Kurs") }, any);
+
+    private Task<Reply> WriteHours((string, string) condition)
+    {
+        var times = new[] { new { days = week, starts = "08:00", ends = "15:00" } };
+        var exceptions = new[] { new { date = Day(2), reason = gateway.Name("Maling") } };
+        var hours = new { visits = "walk-in", times, exceptions, @checked = Day(0) };
+        return gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, condition);
+    }
+
+    private object[] Texts() => [new { language = "nb", title = gateway.Name("Sak nummer"), body = "Velkommen." }];
+
+    private static string Day(int ahead) => RandomNetwork.Text(DateOnly.FromDateTime(TestClock.OrdinaryDay.Date).AddDays(ahead));
+}

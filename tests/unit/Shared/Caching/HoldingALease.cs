@@ -1,0 +1,135 @@
+using System.Threading.Channels;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging.Abstractions;
+using NetworkBackend.Api.Caching;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Changes;
+
+namespace NetworkBackend.Tests.Caching;
+
+/// <summary>The test plays the grain, and answers each long poll itself.</summary>
+public sealed class HoldingALease : IDisposable
+{
+    private static readonly PublicVersion first = new(Guid.NewGuid(), Position: 7);
+    private static readonly CacheRequest request = new(new(false, "example.org", "/"), IsDocument: false, default, Slot: null);
+    private static readonly IResult old = PreparedResponse.Of([1], "text/html");
+    private static readonly IResult fresh = PreparedResponse.Of([2], "text/html");
+
+    private readonly StoppedClock clock = new();
+    private readonly PlayedGrain grain = new();
+    private readonly CancellationTokenSource stopping = new();
+    private readonly CacheLease lease;
+    private readonly ResponseCache cache;
+    private readonly Task holding;
+
+    public HoldingALease()
+    {
+        lease = new(grains: null!, new(), lifetime: null!, clock, NullLogger<CacheLease>.Instance);
+        cache = new(lease, limiter: null!, limits: null!, clock);
+        holding = lease.Hold(grain, stopping.Token);
+    }
+
+    [Fact]
+    public async Task counts_from_the_call_and_not_from_its_answer()
+    {
+        Assert.Null(lease.Store);
+        clock.Elapsed = IPublicVersionGrain.Lease / 2;
+        await grain.Answer(first);
+        Assert.NotNull(lease.Store);
+
+        clock.Elapsed = IPublicVersionGrain.Lease;
+        Assert.Null(lease.Store);
+    }
+
+    [Fact]
+    public async Task keeps_responses_only_under_the_same_activation()
+    {
+        await grain.Answer(first);
+        await Get(old);
+        await grain.Answer(first);
+        Assert.Equal(old, await Get(fresh));
+
+        await grain.Answer(first with { Activation = Guid.NewGuid() });
+        Assert.Equal(fresh, await Get(fresh));
+    }
+
+    [Fact]
+    public async Task shares_a_slow_rendering_only_with_readers_from_before_a_write()
+    {
+        await grain.Answer(first);
+        TaskCompletionSource<IResult> slow = new();
+        var rendering = cache.Get(request, () => slow.Task, default);
+        var beforeWrite = Get(fresh);
+
+        await grain.Answer(first with { Position = 8 });
+        slow.SetResult(old);
+
+        Assert.Equal(old, await rendering);
+        Assert.Equal(old, await beforeWrite);
+        Assert.Equal(fresh, await Get(fresh));
+    }
+
+    [Fact]
+    public async Task ends_when_the_gateway_stops()
+    {
+        await grain.Answer(first);
+        await stopping.CancelAsync();
+        await holding;
+
+        Assert.Null(lease.Store);
+        Assert.True(grain.WasLeft);
+    }
+
+    public void Dispose()
+    {
+        stopping.Cancel();
+        stopping.Dispose();
+        lease.Dispose();
+    }
+
+    private Task<IResult> Get(IResult rendered) => cache.Get(request, () => Task.FromResult(rendered), default);
+
+    private sealed class PlayedGrain : IPublicVersionGrain
+    {
+        private readonly Channel<TaskCompletionSource<PublicVersion>> calls = Channel.CreateUnbounded<TaskCompletionSource<PublicVersion>>();
+
+        public bool WasLeft { get; private set; }
+
+        /// <summary>Returns when the gateway has called again.</summary>
+        public async Task Answer(PublicVersion version)
+        {
+            (await calls.Reader.ReadAsync()).SetResult(version);
+            await calls.Reader.WaitToReadAsync();
+        }
+
+        public Task Announce(long position, CancellationToken cancellation) => throw new NotSupportedException();
+
+        public Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
+        {
+            TaskCompletionSource<PublicVersion> call = new();
+            calls.Writer.TryWrite(call);
+            return call.Task;
+        }
+
+        public Task Leave(string gateway, CancellationToken cancellation)
+        {
+            WasLeft = true;
+            return Task.CompletedTask;
+        }
+    }
+
+    /// <summary>Its timers never fire.</summary>
+    private sealed class StoppedClock : TimeProvider
+    {
+        public TimeSpan Elapsed { get; set; }
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => Elapsed.Ticks;
+
+        public override DateTimeOffset GetUtcNow() => TestClock.OrdinaryDay;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+    }
+}
