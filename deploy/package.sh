@@ -43,20 +43,22 @@ sdk() {
   fi
 }
 
-# The npm package is built in a copy, where it gets the server's version.
+# Copies what npm needs to pack the client: copy_typescript_client FOLDER
+copy_typescript_client() {
+  mkdir "$1"
+  cp -r "$root"/clients/typescript/{src,package.json,package-lock.json,tsconfig.json,README.md,LICENSE} "$1/"
+}
+
 package_clients() {
   local version
   command -v npm >/dev/null || { echo "The clients need Node 20.3 or later, with npm. Install it, and try again." >&2; exit 1; }
   sdk pack "$root/clients/dotnet/client.csproj" -o "$work"
   version=$(basename "$work"/*.nupkg .nupkg)
   version=${version#NetworkBackend.ApiClient.}
-  mkdir "$work/npm"
-  cp -r "$root"/clients/typescript/{src,package.json,package-lock.json,tsconfig.json,README.md} "$root/LICENSE" "$work/npm/"
+  copy_typescript_client "$work/npm"
   (
     cd "$work/npm"
     npm ci --include=dev --omit=optional --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel error >/dev/null
-    npm run --silent build
-    npm pkg set "version=$version"
     npm pack --pack-destination "$work" --loglevel error >/dev/null
   )
   mv -f "$work"/*.tgz "$work"/*.nupkg "$to/"
@@ -111,6 +113,9 @@ version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
 sdk publish "$root/api/api.csproj" -o "$work/$name"
 cp "$root"/deploy/systemd/* "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$work/$name/"
+bash "$root/deploy/notices.sh" "$work/$name/NetworkBackend.Api.deps.json" "$work/$name/licences"
+mkdir "$work/$name/clients"
+copy_typescript_client "$work/$name/clients/typescript"
 add_scripts "$work/$name"
 add_manual "$work/$name" "$version"
 cat >"$work/$name/network-backend" <<'START'

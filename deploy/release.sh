@@ -57,6 +57,7 @@ tag "$version" "$commit"
 echo "$commit" >"tests/Releases/$version/commit"
 sed -i "s/<Version>$version</<Version>$next</" Directory.Build.props
 sed -i "s/network-backend:$version/network-backend:$next/; s/newTag: $version/newTag: $next/" deploy/compose.yaml deploy/kubernetes/*.yaml
+sed -i "s/\"version\": \"$version\"/\"version\": \"$next\"/" clients/typescript/package.json
 git add "tests/Releases/$version/commit"
 git commit -q -am "Begin $next"
 echo "$version is released. Now run: git push --follow-tags"

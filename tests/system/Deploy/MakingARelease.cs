@@ -34,6 +34,7 @@ public sealed class MakingARelease
         {
             (".gitignore", "/bin\n"), ("Directory.Build.props", "<Version>0.2.0</Version>\n"), ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
             ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
+            ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
             ("docs/operate/install.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
             ("docs/releases.md", notes), ("tests/Releases/0.1.0/data", "then"),
             ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
@@ -64,7 +65,7 @@ public sealed class MakingARelease
         Assert.DoesNotContain("- Updates.", notes, StringComparison.Ordinal);
         Assert.Equal(await Run("git", "rev-parse", "v0.2.0^{commit}"), await Run("cat", "tests/Releases/0.2.0/commit"));
         Assert.Equal("0 now", await Run("git", "show", "v0.2.0:tests/Releases/0.2.0/data"));
-        Assert.All(["deploy/compose.yaml", "deploy/kubernetes/silos.yaml", "Directory.Build.props"],
+        Assert.All(["deploy/compose.yaml", "deploy/kubernetes/silos.yaml", "Directory.Build.props", "clients/typescript/package.json"],
             it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal));
         foreach (var commit in new[] { "v0.2.0", "HEAD" })
         {
@@ -115,7 +116,7 @@ public sealed class MakingARelease
             case $1 in
               --list-sdks) [ -e network-backend-0.2.0.tar.gz ] || echo 10.0.100 ;;
               msbuild) echo 0.2.0 ;;
-              publish) mkdir "$4" ;;
+              publish) mkdir "$4" && touch "$4/NetworkBackend.Api.deps.json" ;;
               pack) mkdir "$5" && touch "$5/network-backend.0.2.0.nupkg" ;;
               *) echo "$@" ;;
             esac
@@ -129,11 +130,24 @@ public sealed class MakingARelease
             await Run("bash", "network-backend-0.2.0/deploy/run.sh", "--verify"), StringComparison.Ordinal);
         Assert.StartsWith("0", await Run("bash", "network-backend-0.2.0/deploy/cluster.sh", "--help"), StringComparison.Ordinal);
 
+        Assert.True(File.Exists(Path.Combine(folder, "network-backend-0.2.0/licences/NOTICES.txt")));
         ArchivedManual manual = new(Path.Combine(folder, "network-backend-0.2.0"));
         Assert.Empty(manual.MissingFiles);
         Assert.Empty(manual.CommandsForAClone);
         Assert.Empty(manual.BrokenLinks);
         Assert.Empty(manual.LostHeadings);
+    }
+
+    [Fact]
+    public async Task has_a_licence_text_for_every_library_of_the_server()
+    {
+        var dependencies = Path.Combine(AppContext.BaseDirectory, "NetworkBackend.Api.deps.json");
+        Assert.Equal("0", await Run("bash", Path.Combine(DeploymentFile.Root, "notices.sh"), dependencies, "."));
+
+        var notices = await File.ReadAllTextAsync(Path.Combine(folder, "NOTICES.txt"));
+        Assert.Matches("(?s)GeoNames.*Markdig.*Copyright Alexandre Mutel", notices);
+        Assert.True(File.Exists(Path.Combine(folder, "Markdig/BSD-2-Clause.txt")));
+        Assert.True(File.Exists(Path.Combine(folder, "PdfPig/Apache-2.0.txt")));
     }
 
     [Fact]
