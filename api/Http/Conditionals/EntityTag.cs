@@ -64,12 +64,14 @@ internal readonly record struct EntityTag(string Value)
             ? tags.Max(it => VersionIn(it.ToString()) ?? -1)
             : null;
 
-    /// <summary>The version in a strong tag of this server; -1 for any other valid tag, which matches nothing; null for an invalid one.</summary>
+    /// <summary>The version in a tag of this server; -1 for any other valid tag, which matches nothing; null for an invalid one.</summary>
+    /// <remarks>
+    /// RFC 9110 lets no weak tag match. But proxies weaken the tags of what they compress, and the version in one is still exact.
+    /// </remarks>
     public static long? VersionIn(string text)
     {
         var tag = text.AsSpan().Trim();
-        var isWeak = tag.StartsWith("W/");
-        tag = isWeak ? tag[2..] : tag;
+        tag = tag.StartsWith("W/") ? tag[2..] : tag;
         if (tag.Length < 2 || tag[0] != '"' || tag[^1] != '"' || tag[1..^1].Contains('"'))
         {
             return null;
@@ -78,6 +80,6 @@ internal readonly record struct EntityTag(string Value)
         var inner = tag[1..^1];
         var dash = inner.IndexOf('-');
         var digits = dash < 0 ? inner : inner[..dash];
-        return !isWeak && long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0 ? version : -1;
+        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0 ? version : -1;
     }
 }

@@ -48,7 +48,8 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider 
     public static async ValueTask<Write<TBody>?> BindAsync(HttpContext http)
     {
         var request = http.Request;
-        var precondition = Precondition.Of(request, http.GetEndpoint()?.Metadata.GetMetadata<Operation>()?.Precondition ?? default);
+        var operation = http.GetEndpoint()?.Metadata.GetMetadata<Operation>();
+        var precondition = Precondition.Of(request, operation?.Precondition ?? default);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
             return new(GatewayProblems.IdempotencyKey);
@@ -64,7 +65,7 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider 
 
         var caller = http.Caller();
         var path = request.Path.Value!;
-        var id = CommandIds.Of(caller, request.Method, path, key);
+        var id = CommandIds.Of(caller, request.Method, path, key, operation?.Permission);
         var fingerprint = CommandIds.Fingerprint(request.Method, path, read.IsAbsent ? [] : CanonicalJson.Of(read.Element));
         return new(Deserialise(valid), new(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
     }

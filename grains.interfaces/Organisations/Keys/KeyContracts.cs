@@ -106,6 +106,9 @@ public interface IKeyGrain : IGrainWithStringKey
     /// <summary>Issues this key as the successor of another one, whose grain has checked the permission.</summary>
     [Alias("succeed")] Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation);
 
+    /// <summary>The same after a rotation: this key shares the idempotency keys of <paramref name="first"/>.</summary>
+    [Alias("inherit")] Task<Outcome<KeyView>> Inherit(Command command, KeyRequest request, KeyId first, CancellationToken cancellation);
+
     /// <summary>
     /// Exchanges a sign-in link for a browser session. A link works once, then gives <c>auth.link_ended</c>. Repeating the command returns the same session,
     /// e.g. after a double click.
@@ -161,6 +164,9 @@ public interface IKeyQueries : IGrainWithStringKey
 {
     /// <summary>Returns keys by id, after a cursor: all for operators, those of their own organisation for leaders.</summary>
     [Alias("list")] Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns an organisation's valid keys that belong to no person, newest first. Empty except for its leaders.</summary>
+    [Alias("of-programs")] Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own sessions and passkeys for the same organisation, newest first.</summary>
     [Alias("sessions")] Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);

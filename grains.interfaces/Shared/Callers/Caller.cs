@@ -50,6 +50,10 @@ public sealed partial record Caller(
     /// <summary>The installation itself, with an operator's permissions.</summary>
     public static Caller System { get; } = new(null, null, Role.Operator, [], null);
 
+    /// <summary>The key from which this one descends by rotation, and whose idempotency keys it shares; null for none.</summary>
+    [Id(0)]
+    public KeyId? FirstKey { get; init; }
+
     /// <summary>True for operators.</summary>
     public bool IsOperator => Role == Role.Operator;
 

@@ -21,7 +21,8 @@ internal abstract record KeyEvent;
 /// <param name="Hash">SHA-256 of the whole key, in lower-case hexadecimal. A plain hash is enough for 160 random bits.</param>
 /// <param name="At">The time of issue.</param>
 /// <param name="Passkey">The public key that verifies a passkey's signatures; null for other keys.</param>
-internal sealed record KeyIssued(KeyRequest Request, string Hash, DateTimeOffset At, string? Passkey = null) : KeyEvent;
+/// <param name="First">The key from which it descends by rotation. Null before 0.6.0, so those keys keep their own idempotency keys.</param>
+internal sealed record KeyIssued(KeyRequest Request, string Hash, DateTimeOffset At, string? Passkey = null, KeyId? First = null) : KeyEvent;
 
 /// <param name="Successor">The key that replaces this one.</param>
 /// <param name="Until">Until when this key is still valid.</param>
@@ -51,6 +52,7 @@ internal sealed record ApiKey
     public string? Passkey { get; init; }
     public DateTimeOffset Issued { get; init; }
     public DateTimeOffset? Revoked { get; init; }
+    public KeyId? First { get; init; }
     public KeyId? Successor { get; init; }
     public DateTimeOffset? Retires { get; init; }
 
@@ -80,8 +82,8 @@ internal sealed record ApiKey
     };
 
     /// <summary>Issues the key as the successor of another. The caller's permission was checked for that one.</summary>
-    public Decision<KeyEvent> Succeed(KeyRequest request, string hash, DateTimeOffset now) =>
-        Request is null ? new KeyIssued(WithoutLabel(request), hash, now) : KeyRefusals.Exists;
+    public Decision<KeyEvent> Succeed(KeyRequest request, string hash, DateTimeOffset now, KeyId? first = null) =>
+        Request is null ? new KeyIssued(WithoutLabel(request), hash, now, First: first) : KeyRefusals.Exists;
 
     /// <summary>
     /// Replaces the key. The new one shows its person's earlier registrations only if they replaced it themselves. Leaders can make other keys for the same
@@ -157,6 +159,7 @@ internal sealed record ApiKey
             ? new Caller(it.Person, it.Organisation, personsRole < it.Role ? personsRole.Value : it.Role, it.Scopes, id)
             {
                 IsOldSession = it.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
+                FirstKey = First,
             }
             : KeyRefusals.Unknown;
     }
@@ -169,7 +172,7 @@ internal sealed record ApiKey
 
     public ApiKey With(KeyEvent change) => change switch
     {
-        KeyIssued it => this with { Request = WithoutLabel(it.Request), Hash = it.Hash, Issued = it.At, Passkey = it.Passkey },
+        KeyIssued it => this with { Request = WithoutLabel(it.Request), Hash = it.Hash, Issued = it.At, Passkey = it.Passkey, First = it.First },
         KeyRotated it => this with { Successor = it.Successor, Retires = it.Until },
         KeyRevoked it => this with { Revoked = it.At },
         _ => this,
@@ -243,7 +246,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 
     public ImmutableArray<string> Tables { get; } = ["key_row"];
 
-    public int SnapshotForm => 2;
+    public int SnapshotForm => 3;
 
     public ApiKey With(ApiKey state, KeyEvent change) => state.With(change);
 

@@ -62,7 +62,7 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         }
 
         var request = key.Request! with { Label = await KeyLabels.Of(readModel, Id, cancellation) };
-        var issued = await GrainFactory.ApiKey(successor).Succeed(command with { Id = $"{command.Id}:successor", Expected = null }, request, cancellation);
+        var issued = await GrainFactory.ApiKey(successor).Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
         if (!issued.Succeeded)
         {
             return issued;
@@ -78,12 +78,11 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         return outcome.Select(_ => issued.Value);
     }
 
-    public async Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation)
-    {
-        var secret = secrets.For(Id, command.Id);
-        var outcome = await Record(command, it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now()), Labelled(request), cancellation);
-        return await Issued(outcome, secret, command, cancellation);
-    }
+    public Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation) =>
+        IssueSuccessor(command, request, first: null, cancellation);
+
+    public Task<Outcome<KeyView>> Inherit(Command command, KeyRequest request, KeyId first, CancellationToken cancellation) =>
+        IssueSuccessor(command, request, first, cancellation);
 
     public async Task<Outcome<KeyView>> SignIn(Command command, string presented, KeyId session, SessionDevice device, CancellationToken cancellation)
     {
@@ -169,6 +168,13 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         return outcome;
     }
 
+    private async Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, KeyId? first, CancellationToken cancellation)
+    {
+        var secret = secrets.For(Id, command.Id);
+        var outcome = await Record(command, it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first), Labelled(request), cancellation);
+        return await Issued(outcome, secret, command, cancellation);
+    }
+
     private AppendExtras Labelled(KeyRequest request) => new([], [KeyLabels.Remember(Id, request)]);
 
     /// <summary>The new key. A repeated request returns it again, unless it has been revoked.</summary>
@@ -219,6 +225,21 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
         Conditions where = new(("k.organisation =", by.IsOperator ? null : by.Organisation!.Value.Value), ("k.id >", after));
         return await readModel.Query(where.Of($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.Value((long)limit)}"), View, cancellation);
+    }
+
+    public async Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    {
+        if (!by.MayLead(organisation))
+        {
+            return [];
+        }
+
+        Statement query = new(
+            $"{Select} WHERE k.organisation = @p0 AND k.person IS NULL AND k.revoked IS NULL ORDER BY k.issued DESC, k.id",
+            [organisation.Value]);
+        var keys = await readModel.Query(query, View, cancellation);
+        var now = clock.GetUtcNow();
+        return keys.RemoveAll(it => it.Request.Expires <= now || it.Retires <= now);
     }
 
     public async Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation)

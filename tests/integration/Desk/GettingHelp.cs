@@ -17,7 +17,7 @@ public class GettingHelp(RunningGateway gateway)
         }
 
         var menu = leader.Page.QuerySelectorAll("header nav a").Where(it => it.TextContent != "Hjelp").ToArray();
-        Assert.Equal(9, menu.Length);
+        Assert.Equal(10, menu.Length);
         foreach (var entry in menu)
         {
             await leader.Open(entry.GetAttribute("href")!);

@@ -81,12 +81,22 @@ public class WritingConditionally(RunningGateway gateway)
     }
 
     [Theory]
-    [InlineData("W/\"1\"")]
+    [InlineData("W/\"99\"")]
     [InlineData("\"abc\"")]
     [InlineData("\"99\"")]
     public async Task is_refused_with_a_tag_that_is_not_the_current_one(string tag) =>
         (await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}", new { kind = "local", name = "n" }, ("If-Match", tag)))
             .IsProblem(412, "precondition.failed");
+
+    [Fact]
+    public async Task accepts_a_tag_that_a_proxy_has_weakened_once()
+    {
+        var centre = $"/v1/centres/{await gateway.Centre()}";
+        var weakened = ("If-Match", $"W/{(await gateway.Operator.Get(centre)).Tag}");
+
+        (await gateway.Operator.Patch(centre, new { place = "Hamar" }, weakened)).IsStatus(200);
+        (await gateway.Operator.Patch(centre, new { place = "Bodø" }, weakened)).IsProblem(412, "precondition.failed");
+    }
 
     [Fact]
     public async Task refuses_an_id_in_the_body_that_is_not_the_one_in_the_address() =>

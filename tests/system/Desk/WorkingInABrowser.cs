@@ -9,7 +9,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
 {
     private static readonly string[] pages =
     [
-        "", "/saker", "/saker/ny", "/aktiviteter", "/aktiviteter/ny", "/tilbud/ny", "/svar", "/svar/ny", "/kolleger", "/senteret", "/kilder",
+        "", "/saker", "/saker/ny", "/aktiviteter", "/aktiviteter/ny", "/tilbud/ny", "/svar", "/svar/ny", "/kolleger", "/senteret", "/kilder", "/programmer",
         "/sider", "/sider/om", "/meg",
     ];
 

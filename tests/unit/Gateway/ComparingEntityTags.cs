@@ -39,7 +39,7 @@ public class ComparingEntityTags
     [InlineData("\"7\"", 7L)]
     [InlineData("\"7-full\"", 7L)]
     [InlineData("\"7-full-br\"", 7L)]
-    [InlineData("W/\"7\"", -1L)]
+    [InlineData("W/\"7\"", 7L)]
     [InlineData("\"abc\"", -1L)]
     [InlineData("\"0\"", -1L)]
     [InlineData("\"-1\"", -1L)]

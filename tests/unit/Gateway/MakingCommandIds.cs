@@ -14,6 +14,21 @@ public class MakingCommandIds
     private static readonly Caller mine = Caller.Public with { Key = new KeyId("key-aaaaaaaa") };
     private static readonly Caller others = Caller.Public with { Key = new KeyId("key-bbbbbbbb") };
 
+    [Theory]
+    [InlineData("updates.write", true, true)]
+    [InlineData("registrations.write", false, true)]
+    [InlineData("registrations.write", true, false)]
+    [InlineData("keys.write", false, false)]
+    [InlineData("keys.rotate", false, false)]
+    public void shares_them_with_a_successor_unless_a_repeat_reveals_something(string permission, bool isPersonal, bool isShared)
+    {
+        var first = mine with { Person = isPersonal ? new PersonId("per-aaaaaaaa") : null };
+        var successor = first with { Key = others.Key, FirstKey = first.Key };
+
+        var before = CommandIds.Of(first, "POST", "/", "k", permission);
+        Assert.Equal(isShared, before == CommandIds.Of(successor, "POST", "/", "k", permission));
+    }
+
     [Fact] public void gives_the_same_for_the_same() =>
         Assert.Equal(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "POST", "/v1/updates", "k"));
 

@@ -10,7 +10,7 @@ public class ReadingAPrecondition
     [InlineData("*", null, null, true)]
     [InlineData(null, "*", 0L, false)]
     [InlineData("\"1\", \"6-full\"", null, 6L, false)]
-    [InlineData("\"6-full\",\"1\", W/\"9\"", null, 6L, false)]
+    [InlineData("\"6-full\",\"1\", W/\"9\"", null, 9L, false)]
     [InlineData("\"a,b\"", null, -1L, false)]
     public void takes_a_version_or_anything_or_nothing_there(string? match, string? noneMatch, long? expected, bool mustExist) =>
         Assert.Equal(new(expected, mustExist, null), Of(PreconditionRule.MatchOrCreate, match, noneMatch));

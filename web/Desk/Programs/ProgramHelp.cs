@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using NetworkBackend.Web.Desk.Colleagues;
+using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Programs;
+
+/// <summary>The help about programs.</summary>
+internal static class ProgramHelp
+{
+    extension(DeskWords words)
+    {
+        public ImmutableArray<HelpTopic> HelpWithPrograms =>
+        [
+            new(words.ConnectProgram,
+                words[
+                    $"Skriv navnet, velg hva det skal gjøre, og trykk på **{words.MakeKey}**. Lag én nøkkel for hvert program.",
+                    $"Skriv namnet, vel kva det skal gjere, og trykk på **{words.MakeKey}**. Lag éin nøkkel for kvart program.",
+                    $"Enter its name, choose what it will do, and press **{words.MakeKey}**. Make one key for each program."],
+                words.KeyIsAPassword,
+                words[
+                    "Hvem som deltar, er helseopplysninger. La bare programmer som trenger det, se deltakerne.",
+                    "Kven som deltek, er helseopplysningar. Lat berre program som treng det, sjå deltakarane.",
+                    "Taking part is health information. Let only programs that need it see the participants."]),
+            new(words["Bytte eller sperre en nøkkel", "Byte eller sperre ein nøkkel", "Replace or revoke a key"],
+                words[
+                    $"Velg **{words.Change}** ved programmet. {words.RotatingMeans}",
+                    $"Vel **{words.Change}** ved programmet. {words.RotatingMeans}",
+                    $"Choose **{words.Change}** by the program. {words.RotatingMeans}"],
+                words[
+                    "Har andre fått tak i nøkkelen? Bytt den, og sperr den gamle. Sperr også nøkler dere ikke har laget selv.",
+                    "Har andre fått tak i nøkkelen? Byt han, og sperr den gamle. Sperr òg nøklar de ikkje har laga sjølve.",
+                    "Has someone else got the key? Replace it, and revoke the old one. Also revoke keys that you did not make."]),
+        ];
+    }
+}

@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+
+namespace NetworkBackend.Web.Desk.Programs;
+
+/// <summary>The programs that act for an organisation.</summary>
+/// <param name="Keys">Its valid keys that belong to no person.</param>
+/// <param name="Webhooks">Its webhooks that fail.</param>
+public sealed record ProgramsModel(ImmutableArray<KeyView> Keys, ImmutableArray<FailingWebhook> Webhooks);
+
+/// <summary>Issues, rotates and revokes the keys of an organisation's programs.</summary>
+internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    private const string Pattern = "/desk/{organisation}/programmer";
+
+    private static readonly TimeSpan overlap = TimeSpan.FromHours(24);
+
+    public static DeskMenuEntry Menu { get; } = new(8, "/programmer", at => at.Words.ConnectedPrograms)
+    {
+        Help = words => words.HelpWithPrograms,
+        IsMore = true,
+        IsFor = at => at.MayLead,
+    };
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("programsPage", "GET", Pattern, Role.Leader, List) { NeedsRecentSignIn = true },
+        new("connectProgram", "POST", Pattern, Role.Leader, Issue) { NeedsRecentSignIn = true },
+        new("changeProgram", "POST", Pattern + "/{id}", Role.Leader, With<KeyView>(Find, Change))
+        {
+            NeedsRecentSignIn = true,
+            Buttons = ["bytt", "sperr"],
+        },
+    ];
+
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
+    {
+        var keys = await grains.KeyQueries.OfPrograms(request.By, request.Organisation, cancellation);
+        var webhooks = await FailingWebhook.AllOf(request, grains, cancellation);
+        return await renderer.Desk<ProgramsPage>(request.At, new ProgramsModel(keys, webhooks));
+    }
+
+    private async Task<KeyView?> Find(DeskRequest request, CancellationToken cancellation)
+    {
+        var keys = await grains.KeyQueries.OfPrograms(request.By, request.Organisation, cancellation);
+        return keys.FirstOrDefault(it => it.Id == request.Id<KeyId>());
+    }
+
+    private async Task<DeskResponse> Issue(DeskRequest request, CancellationToken cancellation)
+    {
+        var purpose = ProgramPurpose.For(request.At).FirstOrDefault(it => it.Value == request.Text("formal"));
+        if (purpose is null)
+        {
+            return await List(request.With(request.At.Words.ChoosePurpose), cancellation);
+        }
+
+        var label = request.Line("navn", KeyRequestLimits.Label);
+        KeyRequest key = new(label, request.Organisation, Role.Editor, Person: null, purpose.Scopes, Expires: null);
+        var issued = await grains.ApiKey(request.Made<KeyId>("key")).Issue(request.Command(), key, cancellation);
+        return await Show(request, issued, cancellation);
+    }
+
+    private async Task<DeskResponse> Change(DeskRequest request, KeyView key, CancellationToken cancellation)
+    {
+        var grain = grains.ApiKey(key.Id);
+        var changed = request.Button switch
+        {
+            "bytt" => await grain.Rotate(request.Command(), request.Made<KeyId>("key"), overlap, cancellation),
+            "sperr" => await grain.Revoke(request.Command(), cancellation),
+            _ => request.At.Words.UnknownButton,
+        };
+        return await Show(request, changed, cancellation);
+    }
+
+    /// <summary>A revoked key has no secret, also when the form that issued it is sent again.</summary>
+    private async Task<DeskResponse> Show(DeskRequest request, Outcome<KeyView> key, CancellationToken cancellation) => key switch
+    {
+        { Refusal: { } refusal } => await List(request.With(refusal), cancellation),
+        { Value.Secret: null } => DeskResponse.To(request.At.Home + Menu.Path, "sperret"),
+        _ => await renderer.Desk<NewKeyPage>(request.At, key.Value) with { HasSaved = true },
+    };
+}
