@@ -9,7 +9,7 @@ internal static class ApiReference
         """
         News, networks, members and joint consultation responses of the user-run recovery centres.
 
-        `/docs` has this reference as web pages, and guides for staff of a centre, for organisations that show the centres' news, and for integrators.
+        `/docs` has this reference as web pages, and `/docs/manual` has a quickstart and the conventions that all operations share.
         Each error code has a page under `/problems`. Responses may gain fields and enum values. Requests with unknown fields are rejected.
         Browsers get errors as HTML pages.
         """;

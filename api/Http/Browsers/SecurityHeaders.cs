@@ -13,7 +13,7 @@ internal static class SecurityHeaders
     private static readonly StringValues Nothing = "default-src 'none'; frame-ancestors 'none'";
     private static readonly StringValues Styles = "default-src 'none'; style-src 'unsafe-inline'; sandbox; frame-ancestors 'none'";
     private static readonly StringValues Anyone = "*";
-    private static readonly StringValues OwnStyle = "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private static readonly StringValues OwnStyle = "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
     private static readonly StringValues Site =
         "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     private static readonly StringValues Desk =
@@ -52,7 +52,7 @@ internal static class SecurityHeaders
         }
     }
 
-    /// <summary>Headers for a page of the documentation: own styles only, no scripts, forms or frames.</summary>
+    /// <summary>Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.</summary>
     public static void WriteForPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = OwnStyle;
 
     /// <summary>Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.</summary>

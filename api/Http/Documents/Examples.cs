@@ -53,6 +53,9 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
             ? Of(response.GetGenericArguments()[0]) is { } element ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null } : null
         : Recorded("responses", response.Name);
 
+    /// <summary>One request with its own response; null if none is recorded.</summary>
+    public RecordedCall? CallOf(string operation) => Recorded("calls", operation)?.Deserialize<RecordedCall>(JsonSerializerOptions.Web);
+
     /// <summary>An example of an event stream.</summary>
     public string? StreamOf(Operation operation) => _concepts.Select(it => it.Stream(operation, this)).FirstOrDefault(it => it is not null);
 

@@ -8,8 +8,6 @@ namespace NetworkBackend.Api.Http.Problems;
 /// <summary>The pages that the <c>type</c> of a problem links to.</summary>
 internal static class ProblemPages
 {
-    private static readonly (string, IReadOnlyList<(string, string)>)[] ways = [("Reference", [("/docs", "Overview"), ("/problems", "Errors")])];
-
     public static void MapProblemPages(this IEndpointRouteBuilder routes)
     {
         routes.MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List())).ExcludeFromDescription();
@@ -23,18 +21,19 @@ internal static class ProblemPages
 
     private static string List()
     {
-        var list = new StringBuilder("<ul>");
-        foreach (var code in Explanations.All.Errors.Keys.Order(StringComparer.Ordinal))
+        var list = new StringBuilder("<dl>");
+        foreach (var (code, known) in Explanations.All.Errors.OrderBy(it => it.Key, StringComparer.Ordinal))
         {
-            list.Append("<li><a href=\"/problems/").Append(code).Append("\">").Append(code).Append("</a></li>");
+            list.Append("<dt><a href=\"/problems/").Append(code).Append("\">").Append(code).Append("</a> ").Append(known.Status).Append("</dt>");
+            list.Append("<dd>").Append(Layout.Marked(known.Text)).Append("</dd>");
         }
 
-        return list.Append("</ul>").ToString();
+        return list.Append("</dl>").ToString();
     }
 
     private static IResult Page(HttpContext http, string title, string body)
     {
         SecurityHeaders.WriteForPage(http);
-        return Results.Content(Layout.Page(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, ways), "text/html; charset=utf-8");
+        return Results.Content(Layout.Page(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [Layout.MainLinks]), "text/html; charset=utf-8");
     }
 }

@@ -60,5 +60,19 @@ public class GivingExamples(RunningGateway gateway)
             it => it.Value.TryGetProperty("examples", out var _)),
         it => Assert.All(it.Value.GetProperty("examples").EnumerateArray(), example => Assert.Empty(gateway.Description.Errors(example, it.Value))));
 
+    [Fact]
+    public void has_recorded_calls_whose_responses_fit_their_operations()
+    {
+        Api.Http.Documents.Examples examples = new([]);
+        Says(
+            from operation in gateway.Description.Operations
+            let call = examples.CallOf(operation.Name)
+            where call?.Response is not null
+            let described = gateway.Description.Responses(operation).Single(it => it.Status == $"{call.Status}").Response
+            let schema = described.GetProperty("content").GetProperty("application/json").GetProperty("schema")
+            from error in gateway.Description.Errors(JsonSerializer.SerializeToElement(call.Response), schema)
+            select $"The recorded call of {operation.Name} is outdated ({error}): let TheExamples write it anew.");
+    }
+
     internal static void Says(IEnumerable<string> lacks) => Assert.True(!lacks.Any(), string.Join('\n', lacks));
 }

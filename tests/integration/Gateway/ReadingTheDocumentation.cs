@@ -47,14 +47,14 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     {
         Assert.All(await Pages(), page =>
         {
-            Assert.Empty(page.Value.QuerySelectorAll("script, style, iframe, object, embed, img, form, [style], [src]"));
+            Assert.Empty(page.Value.QuerySelectorAll("script, style, iframe, object, embed, img, [style], [src]"));
             Assert.Equal(["/docs/style.css"], page.Value.QuerySelectorAll("link[rel=stylesheet]").Select(it => it.GetAttribute("href")));
         });
         var style = await gateway.Public.Get("/docs/style.css");
         Assert.Equal("text/css; charset=utf-8", style.Header("Content-Type"));
         Assert.DoesNotMatch("url\\(|@import", System.Text.Encoding.UTF8.GetString(style.Body));
         var policy = (await gateway.Public.Get("/docs")).Header("Content-Security-Policy");
-        Assert.Equal("default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'", policy);
+        Assert.Equal("default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'", policy);
     }
 
     /// <summary>What screen readers go by (WCAG 2.2: 1.3.1, 2.4.1, 2.4.2, 3.1.1), and what keeps a page as wide as a phone.</summary>
@@ -103,6 +103,50 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
 
         Assert.Equal("/docs/manual/design/storage#positions", MovedPages.Find("/docs/manual/adr/0005-positions"));
         (await gateway.Public.Get("/docs/manual/adr/0099-nothing")).IsProblem(404, "route.not_found");
+    }
+
+    [Fact]
+    public async Task shows_the_fields_first_and_then_a_call_with_its_own_response()
+    {
+        var updates = (await Pages())["/docs/updates"];
+        var withdrawal = updates.GetElementById("withdrawUpdate")!;
+
+        Assert.Equal(
+            ["Body", "Parameters", "Example request", "Response 200", "Rules"], withdrawal.QuerySelectorAll("h3").Select(it => it.TextContent));
+        Assert.Null(withdrawal.QuerySelector("table")!.Closest("details"));
+        Assert.Matches("(?s)^curl -X POST .*/withdraw.*Bearer.*If-Match.*--json.*reason", withdrawal.QuerySelector(".request")!.TextContent);
+        Assert.Contains("\"state\": \"withdrawn\"", withdrawal.QuerySelector(".response")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("consent.not_accepted", updates.QuerySelector("#answerInvitation .rules table")!.TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task has_a_call_without_placeholders_for_every_operation()
+    {
+        var calls = (await Pages()).Values.SelectMany(it => it.QuerySelectorAll("section .request")).ToArray();
+
+        Assert.Equal(gateway.Description.Operations.Select(it => it.Name).Order(), calls.Select(it => it.Closest("section")!.Id!).Order());
+        Assert.All(calls, it => Assert.Matches("""^curl (-X [A-Z]+ )?"\$api/[^{}\s"$`]+"( |$)""", it.TextContent));
+    }
+
+    [Theory]
+    [InlineData("post  WITHDRAW permanently", "/docs/updates#withdrawUpdate")]
+    [InlineData("/v1/updates/{id}/texts", "/docs/updates#putUpdateText")]
+    [InlineData("\"><b>nothing", "")]
+    public async Task filters_the_operations_by_all_words(string filter, string expected)
+    {
+        var reply = (await gateway.Public.Get($"/docs?q={Uri.EscapeDataString(filter)}")).IsStatus(200);
+        var page = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
+
+        Assert.Equal(expected, string.Join(' ', page.QuerySelectorAll(".operations a").Select(it => it.GetAttribute("href"))));
+        Assert.Equal(filter, page.GetElementById("q")!.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task links_the_requests_in_the_manual_to_the_reference()
+    {
+        var page = (await Pages())["/docs/manual/api/activities"];
+
+        Assert.Equal("POST …/shape", page.QuerySelector("a[href$='#reshapeActivity']")?.TextContent);
     }
 
     /// <summary>All pages, by their addresses: those that other pages lead to.</summary>

@@ -12,6 +12,18 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
     public string Name => Described.GetProperty("operationId").GetString()!;
 
     public string Summary => Described.GetProperty("summary").GetString()!;
+
+    /// <summary>Markdown: a paragraph about who may call it, and then its rules.</summary>
+    public string Description => Described.TryGetProperty("description", out var text) ? text.GetString()! : "";
+
+    public IEnumerable<JsonElement> Parameters => Described.TryGetProperty("parameters", out var list) ? list.EnumerateArray() : [];
+
+    /// <summary>The media types that it accepts, each with its schema; none if it takes no body.</summary>
+    public IReadOnlyList<JsonProperty> Bodies => Described.TryGetProperty("requestBody", out var body) ? ContentOf(body) : [];
+
+    /// <summary>The media types of a request body or a response.</summary>
+    public static IReadOnlyList<JsonProperty> ContentOf(JsonElement message) =>
+        message.TryGetProperty("content", out var content) ? [.. content.EnumerateObject()] : [];
 }
 
 /// <summary>The operations that have a tag.</summary>
@@ -22,6 +34,17 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
 internal sealed record Chapter(string Group, string Name, string Says, IReadOnlyList<Entry> Entries)
 {
     public string Address => $"/docs/{Name.ToLowerInvariant().Replace(' ', '-')}";
+
+    /// <summary>The chapter with only those operations that have all the words, in any letter case.</summary>
+    public Chapter Matching(IReadOnlyList<string> words)
+    {
+        var matching =
+            from entry in Entries
+            let text = $"{Name} {entry.Method} {entry.Path} {entry.Name} {entry.Summary}"
+            where words.All(it => text.Contains(it, StringComparison.OrdinalIgnoreCase))
+            select entry;
+        return this with { Entries = [.. matching] };
+    }
 
     public static IReadOnlyList<Chapter> All(JsonElement document)
     {

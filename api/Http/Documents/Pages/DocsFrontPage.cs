@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using System.Text.Json;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
@@ -18,15 +17,32 @@ internal static class DocsFrontPage
         <a href="/docs/manual"><b>Manual</b><span>Install and run the server, answer for privacy, or change the code.</span></a>
         </div>
         <p id="conventions">Public data needs no key. Other requests need <a href="/docs/manual/api/authentication">authentication</a>.
-        All operations share the <a href="/docs/manual/api/conventions">conventions</a> for errors, retries, concurrent edits and pagination.</p>
+        All operations share the <a href="/docs/manual/api/conventions">conventions</a> for errors, retries, concurrent edits and pagination.
+        Client generators read the <a href="/openapi/v1.json">OpenAPI document</a>.</p>
         """;
 
-    public static string Of(JsonElement document, IReadOnlyList<Chapter> chapters)
+    /// <summary>The page with those operations that have every word of the filter.</summary>
+    public static string Of(IReadOnlyList<Chapter> chapters, string filter)
     {
+        var words = filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToArray();
+        var found = chapters.Select(it => it.Matching(words)).Where(it => it.Entries.Count > 0).ToArray();
+        var total = chapters.Sum(it => it.Entries.Count);
+        var count = words.Length == 0 ? $"All {total}" : $"{found.Sum(it => it.Entries.Count)} of {total}";
         StringBuilder page = new(Introduction);
-        page.Append(CultureInfo.InvariantCulture,
-            $"\n<h2 id=\"operations\">All {chapters.Sum(it => it.Entries.Count)} operations</h2>\n<p>For client generators: <a href=\"/openapi/v1.json\">OpenAPI {document.GetProperty("openapi")}</a>.</p>\n");
-        foreach (var group in chapters.GroupBy(it => it.Group))
+        page.Append(CultureInfo.InvariantCulture, $"""
+            <h2 id="operations">{count} operations</h2>
+            <form action="/docs#operations" role="search">
+            <label for="q">Filter by method, path or words</label>
+            <input type="search" id="q" name="q" value="{WebUtility.HtmlEncode(filter)}">
+            <button>Filter</button>
+            </form>
+            """);
+        if (words.Length > 0)
+        {
+            page.Append("<p><a href=\"/docs#operations\">Show all operations</a></p>\n");
+        }
+
+        foreach (var group in found.GroupBy(it => it.Group))
         {
             page.Append(CultureInfo.InvariantCulture, $"<h3 class=\"group\">{WebUtility.HtmlEncode(group.Key)}</h3>\n");
             foreach (var chapter in group)

@@ -4,52 +4,60 @@ using System.Text;
 using System.Text.Json;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
+using MenuGroup = (string Name, System.Collections.Generic.IReadOnlyList<(string Address, string Name)> Pages);
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>All pages under <c>/docs</c>, rendered once from the OpenAPI document and the manual.</summary>
-internal sealed class DocumentationPages(DocumentEndpoint description) : ISingleton
+internal sealed class DocumentationPages(DocumentEndpoint description, Examples examples) : ISingleton
 {
+    private const string FrontPage = "/docs";
+
     private static readonly string[] readers = ["Everybody", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
 
-    private volatile FrozenDictionary<string, Representation>? pages;
+    private volatile Rendered? rendered;
 
-    /// <summary>The page at a path; null if there is none.</summary>
-    public async ValueTask<Representation?> Find(string address, CancellationToken cancellation) =>
-        (pages ??= Make(await description.Read(cancellation))).GetValueOrDefault(address);
+    /// <summary>The page at a path; null if there is none. The filter applies to the front page's list of operations.</summary>
+    public async ValueTask<Representation?> Find(string address, string filter, CancellationToken cancellation)
+    {
+        rendered ??= Render(await description.Read(cancellation));
+        return address == FrontPage && filter.Length > 0
+            ? Front(rendered.Chapters, filter)
+            : rendered.Pages.GetValueOrDefault(address);
+    }
 
-    private static FrozenDictionary<string, Representation> Make(JsonElement document)
+    private Rendered Render(JsonElement document)
     {
         var chapters = Chapter.All(document);
-        (string, IReadOnlyList<(string, string)>) start =
-            ("Documentation", [("/docs", "API reference"), ("/docs/manual", "Manual"), ("/problems", "Errors")]);
-        (string, IReadOnlyList<(string, string)>)[] referenceMenu =
-            [start, .. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
-        (string, IReadOnlyList<(string, string)>)[] manualMenu =
-            [start, .. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray()))];
-        Representation Page(string address, string title, string main)
+        Dictionary<string, Representation> pages = new(StringComparer.Ordinal)
         {
-            var menu = address.StartsWith("/docs/manual", StringComparison.Ordinal) ? manualMenu : referenceMenu;
-            return Of(Layout.Page(title, main, address, menu), "text/html; charset=utf-8");
-        }
-
-        Dictionary<string, Representation> made = new(StringComparer.Ordinal)
-        {
-            ["/docs"] = Page("/docs", "Recovery network API", DocsFrontPage.Of(document, chapters)),
+            [FrontPage] = Front(chapters, filter: ""),
             ["/docs/style.css"] = Of(Resource("style.css"), "text/css; charset=utf-8"),
         };
+        OperationLinks links = new(chapters);
+        MenuGroup[] manualMenu = [.. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray()))];
         foreach (var (address, title, html) in Manual.Pages.Values)
         {
-            made[address] = Page(address, title, $"<div class=\"guide\">{html}</div>");
+            pages[address] = Page(address, title, $"<div class=\"guide\">{links.AddTo(html)}</div>", manualMenu);
         }
 
+        ReferencePage reference = new(document, examples);
         foreach (var chapter in chapters)
         {
-            made[chapter.Address] = Page(chapter.Address, chapter.Name, new ReferencePage(document).Of(chapter));
+            pages[chapter.Address] = Page(chapter.Address, chapter.Name, reference.Of(chapter), MenuOf(chapters));
         }
 
-        return made.ToFrozenDictionary(StringComparer.Ordinal);
+        return new(chapters, pages.ToFrozenDictionary(StringComparer.Ordinal));
     }
+
+    private static Representation Front(IReadOnlyList<Chapter> chapters, string filter) =>
+        Page(FrontPage, "Recovery network API", DocsFrontPage.Of(chapters, filter), MenuOf(chapters));
+
+    private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
+        [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
+
+    private static Representation Page(string address, string title, string main, MenuGroup[] menu) =>
+        Of(Layout.Page(title, main, address, [Layout.MainLinks, .. menu]), "text/html; charset=utf-8");
 
     private static Representation Of(string text, string mediaType)
     {
@@ -62,4 +70,6 @@ internal sealed class DocumentationPages(DocumentEndpoint description) : ISingle
         using StreamReader reader = new(typeof(DocumentationPages).Assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd();
     }
+
+    private sealed record Rendered(IReadOnlyList<Chapter> Chapters, FrozenDictionary<string, Representation> Pages);
 }

@@ -19,27 +19,29 @@ internal sealed class FieldTable(JsonElement document)
     public JsonElement Resolve(JsonElement it) =>
         it.TryGetProperty("$ref", out var reference) ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part)) : it;
 
-    public string OfParameters(JsonElement parameters)
+    public static bool IsRequired(JsonElement parameter) =>
+        parameter.TryGetProperty("required", out var required) && required.GetBoolean();
+
+    public string OfParameters(IEnumerable<JsonElement> parameters)
     {
         StringBuilder rows = new();
-        foreach (var it in parameters.EnumerateArray().Select(Resolve))
+        foreach (var it in parameters)
         {
-            Row(rows, it.GetProperty("name").GetString()!, it.GetProperty("in").GetString()!,
-                it.TryGetProperty("required", out var required) && required.GetBoolean(), it.GetProperty("schema"), it);
+            Row(rows, it.GetProperty("name").GetString()!, it.GetProperty("in").GetString()!, IsRequired(it), it.GetProperty("schema"), it);
         }
 
         return Table(rows);
     }
 
-    /// <summary>The fields of an object, including nested ones; empty if the schema is not an object.</summary>
+    /// <summary>The fields of an object, with nested ones folded; empty if the schema is not an object.</summary>
     public string OfSchema(JsonElement schema)
     {
         StringBuilder rows = new();
-        Members(rows, schema, "", []);
+        Members(rows, Plain(schema), "", []);
         return rows.Length == 0 ? "" : Table(rows);
     }
 
-    private static string Table(StringBuilder rows) => $"<table>\n{rows}</table>\n";
+    private static string Table(StringBuilder rows) => $"<table class=\"fields\">\n{rows}</table>\n";
 
     private void Members(StringBuilder rows, JsonElement schema, string within, IReadOnlyList<string> open)
     {
@@ -49,7 +51,7 @@ internal sealed class FieldTable(JsonElement document)
         }
 
         var needed = schema.TryGetProperty("required", out var required) ? required.EnumerateArray().Select(it => it.GetString()).ToHashSet() : [];
-        foreach (var member in properties.EnumerateObject())
+        foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
         {
             var (name, list) = ($"{within}{member.Name}", ItemsOf(member.Value));
             Row(rows, name, null, needed.Contains(member.Name), member.Value, member.Value);
@@ -61,7 +63,12 @@ internal sealed class FieldTable(JsonElement document)
                 continue;
             }
 
-            Members(rows, Plain(inner), $"{name}{(list is null ? "" : "[]")}.", NameOf(inner) is { Length: > 0 } of ? [.. open, of] : open);
+            StringBuilder nested = new();
+            Members(nested, Plain(inner), $"{name}{(list is null ? "" : "[]")}.", NameOf(inner) is { Length: > 0 } of ? [.. open, of] : open);
+            if (nested.Length > 0)
+            {
+                rows.Append("<tr class=\"nested\"><td colspan=\"3\">").Append(Layout.Folded($"Fields of {name}", Table(nested))).Append("</td></tr>\n");
+            }
         }
     }
 

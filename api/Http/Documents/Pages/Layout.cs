@@ -6,6 +6,10 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>The frame of every page.</summary>
 internal static class Layout
 {
+    /// <summary>The first group of every menu.</summary>
+    public static (string Group, IReadOnlyList<(string Address, string Name)> Pages) MainLinks { get; } =
+        ("Documentation", [("/docs", "API reference"), ("/docs/manual", "Manual"), ("/problems", "Errors")]);
+
     /// <summary>Renders a whole page.</summary>
     /// <param name="title">The title, as text.</param>
     /// <param name="main">The content, as HTML.</param>
@@ -54,6 +58,10 @@ internal static class Layout
 
             """;
     }
+
+    /// <summary>HTML that shows when its title is pressed; nothing if there is none.</summary>
+    public static string Folded(string title, string html) =>
+        html.Length == 0 ? "" : $"<details><summary>{WebUtility.HtmlEncode(title)}</summary>\n{html}</details>\n";
 
     /// <summary>Text as HTML, with backticks as code.</summary>
     public static string Marked(string text) =>

@@ -1,15 +1,21 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using System.Text.Encodings.Web;
 using System.Text.Json;
+using Markdig;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>The reference page for the operations of one tag.</summary>
-internal sealed class ReferencePage(JsonElement document)
+internal sealed class ReferencePage(JsonElement document, Examples examples)
 {
-    private static readonly JsonSerializerOptions asWritten = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private const string AboutExamples =
+        """
+        <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
+        <code>ETag</code> of your last read. Replace the ids with your own. Long lists in responses are shortened.</p>
+        """;
+
+    private static readonly MarkdownPipeline markdown = new MarkdownPipelineBuilder().UsePipeTables().DisableHtml().Build();
     private readonly FieldTable members = new(document);
 
     public string Of(Chapter chapter)
@@ -22,7 +28,7 @@ internal sealed class ReferencePage(JsonElement document)
             page.Append(CultureInfo.InvariantCulture, $"<li><a href=\"#{it.Name}\">{Line(it)}</a> <span>{Layout.Marked(it.Summary)}</span></li>\n");
         }
 
-        page.Append("</ul>\n");
+        page.Append("</ul>\n").Append(AboutExamples);
         foreach (var it in chapter.Entries)
         {
             Write(page, it);
@@ -35,65 +41,78 @@ internal sealed class ReferencePage(JsonElement document)
     public static string Line(Entry it) =>
         $"<span class=\"method {it.Method.ToLowerInvariant()}\">{(it.IsWebhook ? "webhook" : it.Method)}</span> <code>{WebUtility.HtmlEncode(it.Path).Replace("/", "/<wbr>", StringComparison.Ordinal)}</code>";
 
-    private void Write(StringBuilder page, Entry it)
+    private void Write(StringBuilder page, Entry operation)
     {
-        page.Append(CultureInfo.InvariantCulture,
-            $"<section id=\"{it.Name}\">\n<h2><a href=\"#{it.Name}\">{Line(it)}</a></h2>\n<p><b>{Layout.Marked(it.Summary)}</b></p>\n");
-        if (it.Described.TryGetProperty("description", out var description))
+        var description = operation.Description.Split("\n\n", 2);
+        page.Append(CultureInfo.InvariantCulture, $"<section id=\"{operation.Name}\">\n");
+        page.Append(CultureInfo.InvariantCulture, $"<h2><a href=\"#{operation.Name}\">{Line(operation)}</a></h2>\n");
+        page.Append(CultureInfo.InvariantCulture, $"<div>\n<p><b>{Layout.Marked(operation.Summary)}</b> {Layout.Marked(description[0])}</p>\n");
+        if (operation.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
         {
-            page.Append(CultureInfo.InvariantCulture, $"<p>{Layout.Marked(description.GetString()!)}</p>\n");
+            page.Append("<p class=\"deprecated\">Deprecated.</p>\n");
         }
 
-        if (it.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
+        WriteRequest(page, operation);
+        page.Append("</div>\n<div class=\"example\">\n").Append(new CallExample(members, examples).Of(operation)).Append("</div>\n<div>\n");
+        if (description is [_, var rules])
         {
-            page.Append("<p class=\"deprecated\">Deprecated. A later release will remove it.</p>\n");
+            page.Append("<h3>Rules</h3>\n<div class=\"rules\">").Append(Markdown.ToHtml(rules, markdown)).Append("</div>\n");
         }
 
-        if (it.Described.TryGetProperty("parameters", out var parameters))
-        {
-            page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(parameters));
-        }
-
-        if (it.Described.TryGetProperty("requestBody", out var body))
-        {
-            Content(page, "Body", members.Resolve(body).GetProperty("content"));
-        }
-
-        page.Append("<h3>Answers</h3>\n");
-        foreach (var response in it.Described.GetProperty("responses").EnumerateObject().Where(
-            it => it.Name[0] is not ('4' or '5') || !members.Resolve(it.Value).TryGetProperty("content", out _)))
-        {
-            var answer = members.Resolve(response.Value);
-            page.Append(CultureInfo.InvariantCulture, $"<p><b>{response.Name}</b> {Layout.Marked(answer.GetProperty("description").GetString()!)}</p>\n");
-            if (answer.TryGetProperty("content", out var content) && response.Name != "202")
-            {
-                Content(page, null, content);
-            }
-        }
-
-        Problems(page, it.Described.GetProperty("responses"));
-        page.Append("</section>\n");
+        var responses = operation.Described.GetProperty("responses");
+        page.Append(Layout.Folded("Statuses and fields of the response", Successes(responses)));
+        Problems(page, responses);
+        page.Append("</div>\n</section>\n");
     }
 
-    /// <summary>Writes the example and the fields of a body. All its media types have the fields of the first.</summary>
-    private void Content(StringBuilder page, string? title, JsonElement content)
+    /// <summary>The body's fields come first. Optional headers are nearly the same everywhere, so they are folded.</summary>
+    private void WriteRequest(StringBuilder page, Entry operation)
     {
-        var types = content.EnumerateObject().ToArray();
-        var names = string.Join(", ", types.Select(it => $"<code>{WebUtility.HtmlEncode(it.Name)}</code>"));
-        page.Append(title is null ? $"<p>{names}</p>\n" : $"<h3>{title}</h3>\n<p>{names}</p>\n");
-        var schema = types[0].Value.TryGetProperty("schema", out var described) ? members.Resolve(described) : default;
-        if (types[0].Value.TryGetProperty("example", out var example)
-            || (schema.ValueKind == JsonValueKind.Object && schema.TryGetProperty("examples", out var examples)
-            && (example = examples[0]).ValueKind != JsonValueKind.Undefined))
+        if (operation.Bodies.Count > 0)
         {
-            var text = example.ValueKind == JsonValueKind.String ? example.GetString()! : JsonSerializer.Serialize(example, asWritten);
-            page.Append(CultureInfo.InvariantCulture, $"<pre><code>{WebUtility.HtmlEncode(text)}</code></pre>\n");
+            page.Append("<h3>Body</h3>\n").Append(FieldsOf(operation.Bodies));
         }
 
-        if (schema.ValueKind == JsonValueKind.Object && members.OfSchema(schema) is { Length: > 0 } table)
+        var isFolded = operation.Parameters.ToLookup(it => it.GetProperty("in").ValueEquals("header") && !FieldTable.IsRequired(it));
+        if (isFolded.Contains(false))
         {
-            page.Append("<details><summary>Fields</summary>\n").Append(table).Append("</details>\n");
+            page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(isFolded[false]));
         }
+
+        if (isFolded.Contains(true))
+        {
+            page.Append(Layout.Folded("Other headers", members.OfParameters(isFolded[true])));
+        }
+    }
+
+    /// <summary>Each status that is no problem document, and then the fields, which they share.</summary>
+    private string Successes(JsonElement responses)
+    {
+        StringBuilder statuses = new();
+        string? fields = null;
+        foreach (var status in responses.EnumerateObject())
+        {
+            var response = members.Resolve(status.Value);
+            var content = Entry.ContentOf(response);
+            if (status.Name[0] is '4' or '5' && content.Count > 0)
+            {
+                continue;
+            }
+
+            var meaning = Layout.Marked(response.GetProperty("description").GetString()!);
+            statuses.Append(CultureInfo.InvariantCulture, $"<p><b>{status.Name}</b> {meaning}</p>\n");
+            fields ??= content.Count > 0 ? FieldsOf(content) : null;
+        }
+
+        return statuses.Append(fields).ToString();
+    }
+
+    /// <summary>All media types of a body have the fields of the first. Plain JSON goes without saying.</summary>
+    private string FieldsOf(IReadOnlyList<JsonProperty> content)
+    {
+        var table = content[0].Value.TryGetProperty("schema", out var schema) ? members.OfSchema(schema) : "";
+        var types = string.Join(", ", content.Select(it => $"`{it.Name}`"));
+        return content is [{ Name: "application/json" }] ? table : $"<p>{Layout.Marked(types)}</p>\n{table}";
     }
 
     private void Problems(StringBuilder page, JsonElement responses)

@@ -46,6 +46,7 @@ internal sealed partial class RecordedExamples(Description description)
 
     private readonly SortedDictionary<string, string> requests = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> responses = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> calls = new(StringComparer.Ordinal);
 
     public void Keep(string operation, object body) => Keep(requests, operation, JsonSerializer.SerializeToNode(body, readable)!);
 
@@ -69,18 +70,54 @@ internal sealed partial class RecordedExamples(Description description)
         }
     }
 
-    /// <summary>One line for each.</summary>
-    public override string ToString() => $"{{\n  \"requests\": {{\n{Lines(requests)}\n  }},\n  \"responses\": {{\n{Lines(responses)}\n  }}\n}}\n";
+    /// <summary>Keeps a request together with its response: an operation's first write, or its fullest read.</summary>
+    public void KeepCall(string operation, string path, object? body, Reply reply, bool withKey)
+    {
+        var response = reply.Header("Content-Type") == "application/json" && reply.Body.Length > 0 ? JsonNode.Parse(reply.Body) : null;
+        Shorten(response);
+        var sent = JsonSerializer.Serialize(body is not byte[] and not null ? body : null, readable);
+        var call = WithFixedValues($$"""
+            {
+                  "path": {{JsonSerializer.Serialize(path, readable)}}, "status": {{reply.Status}},{{(withKey ? " \"withKey\": true," : "")}} "body": {{sent}},
+                  "response": {{JsonSerializer.Serialize(response, readable)}}
+                }
+            """);
+        var isRead = description.Operations.Single(it => it.Name == operation).Method == "GET";
+        if (!calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
+        {
+            calls[operation] = call;
+        }
+    }
+
+    /// <summary>One line for each body.</summary>
+    public override string ToString() => $$"""
+        {
+          "requests": {
+        {{Lines(requests)}}
+          },
+          "responses": {
+        {{Lines(responses)}}
+          },
+          "calls": {
+        {{Lines(calls)}}
+          }
+        }
+
+        """;
 
     private static string Lines(SortedDictionary<string, string> examples) => string.Join(",\n", examples.Select(it => $"    \"{it.Key}\": {it.Value}"));
 
     private static void Keep(SortedDictionary<string, string> examples, string name, JsonNode body)
     {
         Shorten(body);
-        Dictionary<string, string> given = new(StringComparer.Ordinal);
-        var text = Changing().Replace(
-            body.ToJsonString(readable), it => given.TryGetValue(it.Value, out var known) ? known : given[it.Value] = Instead(it, given));
+        var text = WithFixedValues(body.ToJsonString(readable));
         examples[name] = examples.TryGetValue(name, out var before) && Weight(before) >= Weight(text) ? before : text;
+    }
+
+    private static string WithFixedValues(string text)
+    {
+        Dictionary<string, string> given = new(StringComparer.Ordinal);
+        return Changing().Replace(text, it => given.TryGetValue(it.Value, out var known) ? known : given[it.Value] = Instead(it, given));
     }
 
     /// <summary>How much an example says.</summary>

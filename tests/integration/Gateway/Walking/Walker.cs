@@ -70,7 +70,7 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
 
         if (reply.Status is >= 200 and < 300)
         {
-            examples?.Keep(operation.Name, body, reply);
+            await Record(operation, method, path, body, reply);
             await AfterStep(await Me(own), operation, method, path);
             return kind.Role == Role.None && method == "GET" ? await NotSentAgain(path, reply) : reply;
         }
@@ -81,8 +81,20 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
             throw new InvalidOperationException($"{kind}: {method} {path}: {reply.Status} {reply.Code}, then {other.Status} {other.Code}");
         }
 
-        examples?.Keep(operation.Name, body, other);
+        await Record(operation, method, path, body, other);
         return other;
+    }
+
+    private async Task Record(Operation operation, string method, string path, object? body, Reply reply)
+    {
+        if (examples is null)
+        {
+            return;
+        }
+
+        var withoutKey = method == "GET" && operation.Permission is null ? await gateway.Public.Get(path) : reply;
+        examples.Keep(operation.Name, body, reply);
+        examples.KeepCall(operation.Name, path, body, reply, withKey: withoutKey.Status != reply.Status || withoutKey.Body.Length != reply.Body.Length);
     }
 
     /// <summary>Whoever has the current version of something public gets no other copy of it.</summary>

@@ -1,0 +1,15 @@
+using NetworkBackend.Api.Http.Documents;
+
+namespace NetworkBackend.Api.Push;
+
+internal static class HubApiRules
+{
+    public static ApiRule Deliveries => new([HubOperations.AskHub], """
+        A delivery of a filtered news feed also includes up to 100 older entries that have changed. Past dates are
+        removed from an agenda feed within 15 minutes.
+
+        Failed deliveries are retried with growing intervals until the lease ends, always with the current document. A
+        subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
+        `hub.mode=denied`.
+        """);
+}

@@ -1,0 +1,83 @@
+using System.Globalization;
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace NetworkBackend.Api.Http.Documents.Pages;
+
+/// <summary>Shows one call of an operation, and the response to that call.</summary>
+internal sealed class CallExample(FieldTable fields, Examples examples)
+{
+    public string Of(Entry operation)
+    {
+        if (operation.IsWebhook)
+        {
+            return $"<h3>Example delivery</h3>\n{Block("delivery", CurlCommand.TextOf(ExampleOf(operation.Bodies)!))}";
+        }
+
+        var call = examples.CallOf(operation.Name) ?? FromDescription(operation);
+        var content = Entry.ContentOf(operation.Described.GetProperty("responses").GetProperty($"{call.Status}"));
+        var response = (call.Response ?? ExampleOf(content), content) switch
+        {
+            ({ } body, _) => Block("response", CurlCommand.TextOf(body)),
+            (_, []) => "<p>The response has no body.</p>\n",
+            _ => $"<p>The response is a file: {Layout.Marked(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
+        };
+        return $"<h3>Example request</h3>\n{Block("request", CurlCommand.Of(operation, call))}<h3>Response {call.Status}</h3>\n{response}";
+    }
+
+    /// <summary>A call for what cannot be recorded, such as a stream, which never ends.</summary>
+    private RecordedCall FromDescription(Entry operation)
+    {
+        var path = operation.Path;
+        QueryString query = new();
+        foreach (var parameter in operation.Parameters.Where(FieldTable.IsRequired))
+        {
+            var name = parameter.GetProperty("name").GetString()!;
+            switch (parameter.GetProperty("in").GetString())
+            {
+                case "path":
+                    path = path.Replace($"{{{name}}}", Uri.EscapeDataString(ValueOf(parameter)), StringComparison.Ordinal);
+                    break;
+                case "query":
+                    query = query.Add(name, ValueOf(parameter));
+                    break;
+            }
+        }
+
+        var status = operation.Described.GetProperty("responses").EnumerateObject().First().Name;
+        return new($"{path}{query}", int.Parse(status, CultureInfo.InvariantCulture), ExampleOf(operation.Bodies), Response: null);
+    }
+
+    private static string ValueOf(JsonElement parameter)
+    {
+        if (parameter.TryGetProperty("example", out var example))
+        {
+            return example.ToString();
+        }
+
+        // Only the kind of a feed has neither an example nor a list of values.
+        return parameter.GetProperty("schema").TryGetProperty("enum", out var values) ? values[0].ToString() : "centres";
+    }
+
+    private JsonNode? ExampleOf(IReadOnlyList<JsonProperty> content)
+    {
+        if (content is not [{ Value: var media }, ..])
+        {
+            return null;
+        }
+
+        if (media.TryGetProperty("example", out var example))
+        {
+            return example.Deserialize<JsonNode>();
+        }
+
+        return media.TryGetProperty("schema", out var schema) && fields.Resolve(schema).TryGetProperty("examples", out var list)
+            ? list[0].Deserialize<JsonNode>()
+            : null;
+    }
+
+    /// <summary>A long block scrolls, so the keyboard has to reach it.</summary>
+    private static string Block(string kind, string text) =>
+        $"<pre class=\"{kind}\" tabindex=\"0\"><code>{WebUtility.HtmlEncode(text)}</code></pre>\n";
+}

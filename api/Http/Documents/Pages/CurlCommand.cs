@@ -1,0 +1,67 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace NetworkBackend.Api.Http.Documents.Pages;
+
+/// <summary>Writes a call for a POSIX shell, in which <c>$api</c>, <c>$key</c> and <c>$etag</c> are set.</summary>
+internal static class CurlCommand
+{
+    private static readonly JsonSerializerOptions indented = new()
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
+    public static string Of(Entry operation, RecordedCall call)
+    {
+        var method = operation.Method == "GET" ? "" : $"-X {operation.Method} ";
+        var escapedPath = new Uri($"http://localhost{call.Path}").PathAndQuery;
+        string[] parts = [$"curl {method}\"$api{escapedPath}\"", .. Headers(operation, call), .. Body(operation, call)];
+        return string.Join(" \\\n  ", parts);
+    }
+
+    /// <summary>JSON with line breaks. An example in another format is a string, and stays as it is.</summary>
+    public static string TextOf(JsonNode body) => body is JsonValue ? body.ToString() : body.ToJsonString(indented);
+
+    private static IEnumerable<string> Headers(Entry operation, RecordedCall call)
+    {
+        if (NeedsKey(operation) || call.WithKey)
+        {
+            yield return "-H \"Authorization: Bearer $key\"";
+        }
+
+        var canCreate = operation.Method == "PUT" && operation.Parameters.Any(it => IsNamed(it, "If-None-Match"));
+        if (canCreate && call.Status == StatusCodes.Status201Created)
+        {
+            yield return "-H 'If-None-Match: *'";
+        }
+        else if (canCreate || operation.Parameters.Any(it => IsNamed(it, "If-Match") && FieldTable.IsRequired(it)))
+        {
+            yield return "-H \"If-Match: $etag\"";
+        }
+    }
+
+    private static IEnumerable<string> Body(Entry operation, RecordedCall call)
+    {
+        var mediaType = operation.Bodies.Select(it => it.Name).FirstOrDefault();
+        return (mediaType, call.Body) switch
+        {
+            (null, _) or ("application/json", null) => [],
+            ("application/x-www-form-urlencoded", JsonObject form) =>
+                form.Select(it => $"--data-urlencode {Quote($"{it.Key}={it.Value}")}"),
+            (_, JsonObject json) => [$"--json {Quote(TextOf(json))}"],
+            _ => [$"-H 'Content-Type: {mediaType}'", "--data-binary @file"],
+        };
+    }
+
+    /// <summary>In OpenAPI, an empty requirement means that a caller needs no credential.</summary>
+    private static bool NeedsKey(Entry operation) =>
+        operation.Described.TryGetProperty("security", out var requirements)
+        && requirements.GetArrayLength() > 0
+        && requirements.EnumerateArray().All(it => it.GetPropertyCount() > 0);
+
+    private static bool IsNamed(JsonElement parameter, string name) => parameter.GetProperty("name").ValueEquals(name);
+
+    private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+}

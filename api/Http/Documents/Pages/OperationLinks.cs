@@ -1,0 +1,32 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Api.Http.Documents.Pages;
+
+/// <summary>Links the requests that the manual names, such as <c>POST …/shape</c>, to their fields and rules.</summary>
+internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
+{
+    private readonly (string Method, string Path, string Address)[] operations =
+    [
+        .. from chapter in chapters
+           from entry in chapter.Entries
+           select (entry.Method, Placeholder().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
+    ];
+
+    public string AddTo(string html) => Request().Replace(html, Link);
+
+    /// <summary>A shortened path that fits several operations stays text.</summary>
+    private string Link(Match request)
+    {
+        var path = Placeholder().Replace(request.Groups["path"].Value, "{}");
+        var candidates = operations
+            .Where(it => it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal))
+            .ToArray();
+        return candidates is [var operation] ? $"<a href=\"{operation.Address}\">{request.Value}</a>" : request.Value;
+    }
+
+    [GeneratedRegex(@"<code>(?<method>GET|PUT|POST|PATCH|DELETE) …?(?<path>/[^?<\s]+)[^<\s]*</code>(?!</a>)")]
+    private static partial Regex Request();
+
+    [GeneratedRegex(@"\{\w+\}")]
+    private static partial Regex Placeholder();
+}

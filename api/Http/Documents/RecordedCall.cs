@@ -1,0 +1,11 @@
+using System.Text.Json.Nodes;
+
+namespace NetworkBackend.Api.Http.Documents;
+
+/// <summary>A request that succeeded, with the response that it got.</summary>
+/// <param name="Path">The path and the query.</param>
+/// <param name="Status">The status of the response.</param>
+/// <param name="Body">What was sent; null for nothing, and for a file.</param>
+/// <param name="Response">What was returned; null unless it is JSON.</param>
+/// <param name="WithKey">True for a read that shows the public less, or nothing.</param>
+internal sealed record RecordedCall(string Path, int Status, JsonNode? Body, JsonNode? Response, bool WithKey = false);

@@ -1,0 +1,40 @@
+using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Offerings;
+
+namespace NetworkBackend.Api.OpenDoors;
+
+internal static class OpenDoorsApiRules
+{
+    public static ApiRule Contact => new([OpenDoorsOperations.PutHours, OpenDoorsOperations.PatchHours], """
+        `telephone` and `address` keep their values if you omit them, send `null` or send them unchanged. To remove a
+        value, remove it from the profile's `contact`, or send an empty string in `PATCH …/hours`. The number can have a
+        remark, such as `62 50 97 55 (dagtid)`.
+        """);
+
+    public static ApiRule Doors => new([OpenDoorsOperations.ListDoors], """
+        If a centre is open past midnight, that counts as one opening period, so `closes` can be on a later day. For a
+        centre that never closes, `closes` is two weeks ahead.
+
+        The response is always current. While the database is unavailable, the status is `503`, although the
+        [site](/docs/manual/operate/site#during-an-outage) then shows older data.
+
+        24 and 31 December and Easter Saturday are not public holidays. On these days, a centre that is usually open is
+        `ring-first` until it adds an exception for that day.
+        """);
+
+    public static ApiRule Midnight => new(
+        [
+            OpenDoorsOperations.PutHours, OpenDoorsOperations.PatchHours, OfferingOperations.CreateOffering,
+            OfferingOperations.ChangeOffering,
+        ],
+        """
+        | `starts`, `ends` | meaning |
+        |---|---|
+        | `18:00`, `24:00` or `00:00` | until midnight; responses say `00:00` |
+        | `00:00`, `24:00` or `00:00` | around the clock |
+        | `20:00`, `02:00` | overnight. This is accepted if it ends by 06:00 and lasts at most 16 hours, or ends by 09:00 and lasts at most 12 |
+        | `15:00`, `09:00` | refused as a likely typing error (`weekly.ends`), unless the time has `overnight: true` |
+
+        When the clocks change, an overnight period is an hour shorter or longer.
+        """);
+}
