@@ -104,6 +104,22 @@ internal static class ActivityHelp
                     "Publiser rapporten som en sak, og skriv anbefalinger der. Tjenesten kan svare på hver av dem.",
                     "Publiser rapporten som ei sak, og skriv tilrådingar der. Tenesta kan svare på kvar av dei.",
                     "Publish the report as an update, and add recommendations there. The service can answer each one."]),
+            new(words[
+                    "Holde et kurs over flere ganger",
+                    "Halde eit kurs over fleire gonger",
+                    "Run a course with several dates"],
+                words[
+                    $"**{words.SeveralTimes}** gir én påmelding for opptil 52 uker eller 12 datoer. Du kan endre datoene i programmet senere.",
+                    $"**{words.SeveralTimes}** gjev éi påmelding for opptil 52 veker eller 12 datoar. Du kan endre datoane i programmet seinare.",
+                    $"**{words.SeveralTimes}** gives one sign-up for up to 52 weeks or 12 dates. You can change the dates in the programme later."],
+                words[
+                    "Fra tre timer før start blir de du legger til i lista, også krysset av.",
+                    "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",
+                    "From three hours before the start, people you add to the list are also ticked off."],
+                words[
+                    $"**{words.AllCertificates}** gir ett ark til hver.",
+                    $"**{words.AllCertificates}** gjev eitt ark til kvar.",
+                    $"**{words.AllCertificates}** gives one sheet for each person."]),
         ];
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Offerings;
@@ -43,6 +44,18 @@ internal static class OfferingHelp
                     $"**{words.TakeABreak}** skjuler det en stund. **{words.EndForGood}** avslutter det.",
                     $"**{words.TakeABreak}** gøymer det ei stund. **{words.EndForGood}** avsluttar det.",
                     $"**{words.TakeABreak}** hides it for a while. **{words.EndForGood}** ends it for good."]),
+            new(words[
+                    "Telle og rydde etterpå",
+                    "Telje og rydde etterpå",
+                    "Count and tidy up afterwards"],
+                words[
+                    $"Skriv antallet under **{words.HowManyCame}** Bare senteret ser tallet for hver gang.",
+                    $"Skriv talet under **{words.HowManyCame}** Berre senteret ser talet for kvar gong.",
+                    $"Enter the number under **{words.HowManyCame}** Only the centre sees the number for each date."],
+                words[
+                    $"Du kan rette tekstene i et avsluttet tilbud, eller velge **{words.EraseTexts}**.",
+                    $"Du kan rette tekstane i eit avslutta tilbod, eller velje **{words.EraseTexts}**.",
+                    $"You can correct the texts of an offering that has ended, or choose **{words.EraseTexts}**."]),
         ];
     }
 }

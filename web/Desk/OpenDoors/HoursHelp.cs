@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Words;
 
@@ -24,6 +25,34 @@ internal static class HoursHelp
                     "Vi spør annenhver måned om alt stemmer. Uten svar ber nettstedet folk om å ringe først.",
                     "Vi spør annankvar månad om alt stemmer. Utan svar ber nettstaden folk om å ringje først.",
                     "Every other month we ask whether everything is right. Without an answer, the site asks people to ring first."]),
+            new(words[
+                    "Holde åpent om natta eller på fridager",
+                    "Halde ope om natta eller på fridagar",
+                    "Open at night or on days off"],
+                words[
+                    "Er stengetiden tidligere enn åpningstiden, gjelder den neste dag. 00:00–00:00 er hele døgnet.",
+                    "Er stengjetida tidlegare enn opningstida, gjeld ho neste dag. 00:00–00:00 er heile døgnet.",
+                    "A closing time before the opening time means the next day. 00:00–00:00 is around the clock."],
+                words[
+                    $"Skriv tider for en helg eller høytid under **{words.OtherDays}**, så har dere åpent da.",
+                    $"Skriv tider for ei helg eller høgtid under **{words.OtherDays}**, så har de ope då.",
+                    $"Enter times for a weekend or holiday under **{words.OtherDays}**, and you are open then."],
+                words[
+                    $"Gjelder tidene mer enn sju dager, er fridagene fortsatt stengt til du trykker på **{words.OnAllTheseDays}**.",
+                    $"Gjeld tidene meir enn sju dagar, er fridagane framleis stengde til du trykkjer på **{words.OnAllTheseDays}**.",
+                    $"If the times cover more than seven days, days off stay closed until you press **{words.OnAllTheseDays}**."]),
+            new(words[
+                    "Stenge noen dager",
+                    "Stengje nokre dagar",
+                    "Close for some days"],
+                words[
+                    $"Tilbud på senteret blir avlyst. For tilbud andre steder ber vi folk ringe først. Trykk på **{words.GoesOnAnyway}** hvis de går som vanlig.",
+                    $"Tilbod på senteret blir avlyste. For tilbod andre stader ber vi folk ringje først. Trykk på **{words.GoesOnAnyway}** om dei går som vanleg.",
+                    $"Offerings at the centre are cancelled. For those elsewhere, we ask people to ring first. Press **{words.GoesOnAnyway}** if they run as usual."],
+                words[
+                    "Aktiviteter må dere avlyse eller flytte selv, så deltakerne får beskjed.",
+                    "Aktivitetar må de avlyse eller flytte sjølve, så deltakarane får beskjed.",
+                    "You need to cancel or move activities yourselves, so that the participants are told."]),
         ];
     }
 }

@@ -104,6 +104,30 @@ internal static class ItemHelp
                     "En ny versjon får samme adresse som den gamle.",
                     "Ein ny versjon får same adresse som den gamle.",
                     "A new version gets the same address as the old one."]),
+            new(words[
+                    "Finne igjen en sak",
+                    "Finne att ei sak",
+                    "Find an update again"],
+                words[
+                    $"Søk under **{words.News}** med ord eller med adressen til saken. Du finner også utkast og det dere har tatt bort.",
+                    $"Søk under **{words.News}** med ord eller med adressa til saka. Du finn òg utkast og det de har teke bort.",
+                    $"Search under **{words.News}** by words or by the update’s address. You also find drafts and what you have removed."],
+                words[
+                    $"Er saken tatt bort, gir **{words.CopyItem}** et nytt utkast. **{words.EraseNow}** sletter den med en gang.",
+                    $"Er saka teken bort, gjev **{words.CopyItem}** eit nytt utkast. **{words.EraseNow}** slettar henne med ein gong.",
+                    $"If it was removed, **{words.CopyItem}** gives a new draft. **{words.EraseNow}** erases it at once."],
+                words[
+                    $"**{words.CorrectReason}** endrer det dere skrev om hvorfor den ble tatt bort.",
+                    $"**{words.CorrectReason}** endrar det de skreiv om kvifor ho vart teken bort.",
+                    $"**{words.CorrectReason}** changes what you wrote about why it was removed."]),
+            new(words[
+                    "Formatere teksten",
+                    "Formatere teksten",
+                    "Format the text"],
+                words[
+                    "Overskrifter, lister, lenker og tabeller blir med når du limer inn. Shift+Tab går fra teksten til knappene over den.",
+                    "Overskrifter, lister, lenker og tabellar blir med når du limer inn. Shift+Tab går frå teksten til knappane over han.",
+                    "Headings, lists, links and tables are kept when you paste. Shift+Tab moves from the text to the buttons above it."]),
         ];
     }
 }
