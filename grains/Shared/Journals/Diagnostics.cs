@@ -33,7 +33,7 @@ internal sealed class Diagnostics : IDisposable
         _feedVersions = _meter.CreateGauge<long>("network.feed.version", "{version}", "The version of a feed.");
         _standingCalls = _meter.CreateUpDownCounter<long>("network.feed.standing_calls", "{call}", "Long polls for changes of feeds.");
         _undelivered = _meter.CreateGauge<long>("network.untold.appends", "{append}", "Appends with undelivered outbox messages.");
-        _undeliveredAge = _meter.CreateGauge<double>("network.untold.age", "s", "Age of the oldest of these appends; 0 for none.");
+        _undeliveredAge = _meter.CreateGauge<double>("network.untold.age", "s", "Age of the oldest append with undelivered messages; 0 for none.");
         _unanchoredAge = _meter.CreateGauge<double>(
             "network.unanchored.age", "s", "Age of the oldest event without an anchor; 0 for none.");
         _webhooksBehind = _meter.CreateGauge<double>(

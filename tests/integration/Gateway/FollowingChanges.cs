@@ -48,8 +48,6 @@ public partial class FollowingChanges(RunningGateway gateway)
             from Match type in TypeName().Matches(line)
             select type.Groups[1].Value;
         Assert.Equal(told.Distinct().Order(StringComparer.Ordinal), ChangeTypes.Known);
-        Assert.All(ChangeTypes.Known,
-            type => Assert.Contains($"`{type}`", File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "changes.md")), StringComparison.Ordinal));
     }
 
     [Fact]

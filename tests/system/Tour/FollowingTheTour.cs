@@ -28,10 +28,13 @@ public class FollowingTheTour
             .Where(it => Lines.In(it).Count > 0).Order(StringComparer.Ordinal).ToArray();
 
         Assert.True(pages.Length >= 6);
+        List<string> differences = [];
         foreach (var page in pages)
         {
-            Assert.Equal("", await Differences(server, page));
+            differences.Add(await Differences(server, page));
         }
+
+        Assert.True(differences.All(it => it.Length == 0), string.Join('\n', differences));
     }
 
     [Fact]
@@ -39,14 +42,29 @@ public class FollowingTheTour
         [new("a=1", null), new("b '\n c'", "2"), new("d \\\n e", null)],
         Lines.Of(["a=0", "```bash", "a=1", "", "b '", " c'  # → 2", "d \\", " e", "```", "    f", "```json", "g", "```"]));
 
+    [Theory]
+    [InlineData("""{ "state": "open", "at": "2030-02-02", "new": 1 }""", true)]
+    [InlineData("""{ "state": "full", "at": "2026-01-01" }""", false)]
+    [InlineData("""{ "state": "open" }""", false)]
+    [InlineData("", false)]
+    public void compares_a_shown_response_with_the_real_one(string printed, bool isAsShown)
+    {
+        var lines = Lines.Of(["```bash", "curl", "```", "", "```json", """{ "state": "open", "at": "2026-01-01" }""", "```"]);
+
+        Assert.Equal(isAsShown, IsAsShown(lines.Single(), printed));
+    }
+
     /// <summary>What a text says otherwise than it is.</summary>
     private static async Task<string> Differences(Server server, string file)
     {
         var lines = Lines.In(file);
         var printed = await Run(server, lines);
-        return string.Join('\n', lines.Zip(printed).Where(it => it.Second != (it.First.Prints ?? "")).Select(
-            it => $"{it.First.Statement} → {it.Second}, and not {it.First.Prints ?? "nothing"}"));
+        return string.Join('\n', lines.Zip(printed).Where(it => !IsAsShown(it.First, it.Second)).Select(
+            it => $"{it.First.Statement} → {it.Second}, and not {it.First.Response ?? it.First.Prints ?? "nothing"}"));
     }
+
+    private static bool IsAsShown(Line line, string printed) =>
+        line.Response is { } response ? ShownResponse.Matches(response, printed) : printed == (line.Prints ?? "");
 
     /// <summary>Runs the statements in one shell and gives what each of them printed.</summary>
     private static async Task<IReadOnlyList<string>> Run(Server server, IReadOnlyList<Line> lines)
@@ -61,7 +79,7 @@ public class FollowingTheTour
 
         script.Replace("http://127.0.0.1:8080", server.Address.ToString().TrimEnd('/')).Replace("data/operator.key", server.KeyFile);
         script.Replace("http://127.0.0.1:8081", server.Address.ToString().TrimEnd('/')).Replace("sandbox/operator.key", server.KeyFile);
-        ProcessStartInfo start = new("bash") { RedirectStandardInput = true };
+        ProcessStartInfo start = new("bash") { RedirectStandardInput = true, WorkingDirectory = folder };
         start.Environment["TMPDIR"] = folder;
         using var shell = Process.Start(start)!;
         await shell.StandardInput.WriteAsync(script);

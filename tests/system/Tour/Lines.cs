@@ -3,7 +3,11 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Tour;
 
 /// <summary>One statement of a text that is to be followed, and what the text says that it prints.</summary>
-internal sealed record Line(string Statement, string? Prints);
+internal sealed record Line(string Statement, string? Prints)
+{
+    /// <summary>The JSON block that follows the statement's block directly; null if there is none.</summary>
+    public string? Response { get; init; }
+}
 
 /// <summary>The statements of tests/system/Tour/tour.md, and of the guides to begin with.</summary>
 internal static class Lines
@@ -18,8 +22,14 @@ internal static class Lines
     {
         List<Line> lines = [];
         var (isInside, open) = (false, "");
-        foreach (var line in text)
+        string[] page = [.. text];
+        foreach (var (number, line) in page.Index())
         {
+            if (isInside && page.AsSpan(number) is ["```", "", "```json", ..])
+            {
+                lines[^1] = lines[^1] with { Response = string.Join('\n', page.Skip(number + 3).TakeWhile(it => it != "```")) };
+            }
+
             if (line.StartsWith("```", StringComparison.Ordinal))
             {
                 isInside = line == "```bash";

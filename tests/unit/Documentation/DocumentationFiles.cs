@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using NetworkBackend.Api.Http.Documents.Pages;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Documentation;
 
@@ -52,20 +51,13 @@ public partial class DocumentationFiles
     }
 
     [Fact]
-    public void list_every_task_that_can_wait_for_a_centre()
-    {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "organisations.md"));
-        Assert.Empty(WaitingTypes.All.Where(it => !page.Contains($"`{it}`", StringComparison.Ordinal)));
-    }
-
-    [Fact]
     public void quote_what_the_desk_shows()
     {
         var words = string.Concat(Directory.GetFiles(Path.Combine(Repository.Root, "web"), "*.cs", SearchOption.AllDirectories)
             .Where(it => it.EndsWith("Words.cs", StringComparison.Ordinal) || it.EndsWith("Messages.cs", StringComparison.Ordinal))
             .Select(File.ReadAllText));
         Assert.Empty(
-            from page in new[] { "concepts.md", "desk.md", "operate/mail.md", "privacy/README.md", "privacy/access.md" }
+            from page in new[] { "concepts.md", "operate/mail.md", "privacy/README.md", "privacy/access.md" }
             from Match label in Label().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
             where !words.Contains($"\"{label.Groups["text"].Value}\"", StringComparison.Ordinal)
             select $"{page}: {label.Value}");

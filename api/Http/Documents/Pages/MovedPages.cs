@@ -18,6 +18,7 @@ internal static partial class MovedPages
         ["/docs/manual/backup"] = "/docs/manual/operate/backup",
         ["/docs/manual/configuration"] = "/docs/manual/reference/configuration",
         ["/docs/manual/deployment"] = "/docs/manual/operate/install",
+        ["/docs/manual/desk"] = "/docs/manual/concepts#the-desk",
         ["/docs/manual/first-steps"] = "/docs/manual/operate/setup",
         ["/docs/manual/managed-database"] = "/docs/manual/operate/postgresql",
         ["/docs/manual/operations"] = "/docs/manual#operators",

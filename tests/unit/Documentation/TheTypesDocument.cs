@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Changes;
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Tests.Documentation;
+
+/// <summary>Generates the manual's lists of types and metrics. With NETWORK_TEST_WRITE=1 the page is written anew.</summary>
+public partial class TheTypesDocument
+{
+    [Fact]
+    public async Task lists_what_the_code_declares()
+    {
+        var page = $"""
+            # Types and metrics
+
+            The test `TheTypesDocument` generates this page from the declarations in the code. `/problems` on your server lists the error codes.
+
+            ## Changes
+
+            The [change log](../api/changes.md#change-log) and [webhooks](../api/webhooks.md) report these types.
+
+            | resource | `url` | types |
+            |---|---|---|
+            {string.Join('\n', Changes())}
+
+            ## Tasks
+
+            These [tasks](../api/organisations.md#tasks) can wait for a centre's staff.
+
+            | type | to do |
+            |---|---|
+            {string.Join('\n', Tasks())}
+
+            ## Metrics
+
+            [Monitoring](../operate/monitoring.md#alerts-and-metrics) says how to collect them.
+
+            | metric | unit | meaning |
+            |---|---|---|
+            {string.Join('\n', Metrics())}
+
+            """;
+        var file = Path.Combine(Repository.Root, "docs", "reference", "types.md");
+        if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1")
+        {
+            await File.WriteAllTextAsync(file, page);
+        }
+
+        Assert.Equal(page, await File.ReadAllTextAsync(file));
+    }
+
+    private static IEnumerable<string> Changes() =>
+        from resource in ChangedThing.All
+        let types = string.Join(' ', resource.Types.Order(StringComparer.Ordinal).Select(it => $"`{it}`"))
+        select $"| `{resource.Name}`{(resource.IsPrivate ? " (webhooks only)" : "")} | `{resource.Url}` | {types} |";
+
+    private static IEnumerable<string> Tasks()
+    {
+        var source = string.Concat(Sources("grains.interfaces").Where(it => it.Contains("class WaitingTypes", StringComparison.Ordinal)));
+        var comments = Constant().Matches(source).ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
+        Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary of one line."));
+        return WaitingTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]} |");
+    }
+
+    private static IEnumerable<string> Metrics()
+    {
+        var metrics = Sources("api", "grains", "silo").SelectMany(it => Instrument().Matches(it)).Select(it => it.Groups).ToArray();
+        Assert.All(metrics, it => Assert.True(it["meaning"].Success, $"Give {it["name"]} a unit and a description."));
+        return metrics.Select(it => $"| `{it["name"]}` | `{it["unit"]}` | {it["meaning"]} |").Order(StringComparer.Ordinal);
+    }
+
+    private static IEnumerable<string> Sources(params string[] projects) =>
+        from project in projects
+        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, project), "*.cs", SearchOption.AllDirectories)
+        select File.ReadAllText(file);
+
+    [GeneratedRegex("""<summary>(?<comment>.+)</summary>\s+public const string \w+ = "(?<value>[^"]+)";""")]
+    private static partial Regex Constant();
+
+    [GeneratedRegex("""
+        \.Create\w*(Counter|Gauge|Histogram)(<\w+>)?\( \s* "(?<name>[\w.]+)" ([^"]* "(?<unit>[^"]+)", \s* "(?<meaning>[^"]+)")?
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Instrument();
+}
