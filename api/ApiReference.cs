@@ -21,7 +21,7 @@ internal static class ApiReference
         Parameters = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["feed"] = "joint for joint updates, all for all public updates.",
-            ["kind"] = "centres, networks or topics.",
+            ["kind"] = "centres, members, networks or topics.",
             ["key"] = "The id of the centre or network, or the key of the topic.",
             ["format"] = "atom, rss, json or html.",
             ["language"] = "nb, nn, se, en or nb-x-lettlest.",

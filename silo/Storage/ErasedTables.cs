@@ -31,7 +31,8 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     public static ImmutableArray<string> All { get; } =
     [
         "activity_row", "attention", "centre_row", "command", "content", "evaluation_turn", "file", "grain_state", "identity", "key_label",
-        "left_registrant", "person", "picture", "picture_file", "recent_erasure", "registrant", "search_document", "unsaved_text",
+        "left_registrant", "member_row", "network_row",
+        "person", "picture", "picture_file", "recent_erasure", "registrant", "search_document", "unsaved_text",
     ];
 
     /// <summary>Called after something was erased.</summary>

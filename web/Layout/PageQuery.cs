@@ -4,6 +4,7 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Search;
 using NetworkBackend.Updates;
@@ -25,6 +26,12 @@ public sealed record PageQuery
 
     /// <summary>A centre, as in <c>?senter=kbt</c>.</summary>
     public OrganisationId? Centre { get; init; }
+
+    /// <summary>Only items of this network.</summary>
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Only items of this member organisation.</summary>
+    public OrganisationId? Member { get; init; }
 
     /// <summary>A place, as in <c>?sted=Hamar</c>.</summary>
     public string? Place { get; init; }
@@ -82,6 +89,8 @@ public sealed record PageQuery
         Words = value("q")?.Trim() is { Length: > 0 } words ? words[..Math.Min(words.Length, 200)] : null,
         Topic = value("tema") is { } topic && RecoveryTopic.Keys.Contains(topic) ? topic : null,
         Centre = OrganisationId.TryFrom(value("senter"), out var centre) ? centre : null,
+        Network = NetworkId.TryFrom(value("nettverk"), out var network) ? network : null,
+        Member = OrganisationId.TryFrom(value("medlem"), out var member) ? member : null,
         Place = value("sted")?.Trim() is { Length: > 0 and <= 200 } place ? place : null,
         Month = DateTime.TryParseExact(value("maned"), "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month)
             && month.Year is > 1970 and < 2200 ? month : null,
@@ -103,7 +112,9 @@ public sealed record PageQuery
 
     /// <summary>The query string of the filters, without the cursor; empty, or with a trailing <c>&amp;</c>.</summary>
     public string WithoutPosition => string.Concat(
-        Topic is { } topic ? $"tema={topic}&" : "", Centre is { } centre ? $"senter={centre}&" : "", IsJoint ? "felles=ja&" : "", IsPast ? "tidligere=ja&" : "",
+        Topic is { } topic ? $"tema={topic}&" : "", Centre is { } centre ? $"senter={centre}&" : "",
+        Network is { } network ? $"nettverk={network}&" : "",
+        Member is { } member ? $"medlem={member}&" : "", IsJoint ? "felles=ja&" : "", IsPast ? "tidligere=ja&" : "",
         Month is { } month ? $"maned={month:yyyy-MM}&" : "", Kind is { } kind ? $"slag={NameOf(kind)}&" : "",
         ForWhom is { } people ? $"hvem={NameOf(people)}&" : "", Year is { } year ? string.Create(CultureInfo.InvariantCulture, $"ar={year}&") : "",
         Tag is { } tag ? $"merke={Uri.EscapeDataString(tag)}&" : "");

@@ -55,6 +55,12 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>Returns the name of an organisation; its id if it is unknown.</summary>
     public string NameOf(OrganisationId id) => Names.GetValueOrDefault(id, id.Value);
 
+    /// <summary>True for an organisation that is not a centre.</summary>
+    public bool IsMember(OrganisationId id) => Names.ContainsKey(id) && Centres.Concat(ClosedCentres).All(it => it.Id != id);
+
+    /// <summary>The path of a centre's or member's page.</summary>
+    public string PageOf(OrganisationId id) => IsMember(id) ? Links.OfMember(id) : Links.Of(id);
+
     /// <summary>True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel", and pages with it say so.</summary>
     public bool IsExample(OrganisationId centre) => NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
 

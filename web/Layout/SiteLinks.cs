@@ -66,6 +66,9 @@ public sealed record SiteLinks(string Prefix)
 
     public string Of(OrganisationId id) => $"{Centres}/{id}";
 
+    /// <summary>The page of a member organisation.</summary>
+    public string OfMember(OrganisationId id) => $"{Prefix}/organisasjoner/{id}";
+
     public string Of(NetworkId id) => $"{Networks}/{id}";
 
     public string Of(PageId id) => $"{Prefix}{id.Path}";

@@ -29,9 +29,10 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        UpdateFilter filter = new(null, query.Centre, null, query.Topic, null, UpdateState.Published, null, null)
+        UpdateFilter filter = new(null, query.Centre, query.Network, query.Topic, null, UpdateState.Published, null, null)
         {
             IsMaterial = true, Material = query.Kind, ForWhom = query.ForWhom, Language = query.Language,
+            Selection = new() { Members = query.Member is { } member ? [member] : [] },
         };
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         var found = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);

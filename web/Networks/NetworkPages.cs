@@ -1,42 +1,48 @@
 using System.Collections.Immutable;
-using NetworkBackend.Agendas;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Networks;
 
 /// <summary>The model of a network's page.</summary>
 /// <param name="Network">The network.</param>
-/// <param name="Members">Its active members, coordinators first.</param>
-/// <param name="Centres">The members that are centres, which have a page.</param>
-/// <param name="News">Its newest updates.</param>
-/// <param name="Activities">Its next activities.</param>
+/// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
+/// <param name="Items">Its newest items.</param>
+/// <param name="Responses">Its joint responses, newest first.</param>
+/// <param name="Report">What it has made; null while it is open.</param>
 public sealed record ShownNetwork(
-    NetworkView Network, ImmutableArray<MembershipView> Members, ImmutableHashSet<OrganisationId> Centres, ImmutableArray<FeedEntry> News,
-    ImmutableArray<Occurrence> Activities);
+    NetworkView Network, ImmutableArray<Participant> Members, SharedItems Items, ImmutableArray<SubmittedResponse> Responses,
+    ShownReport? Report);
+
+/// <summary>The number of a closed network's public updates, and its activities that were not called off.</summary>
+public sealed record ShownReport(long Updates, ImmutableArray<ActivityView> Activities);
+
+/// <summary>The model of a member organisation's page, with its active memberships.</summary>
+public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipView> Memberships, SharedItems Items);
 
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
-    private const int NewsShown = 6;
-    private const int ActivitiesShown = 5;
-    private const int MembersShown = 500;
-
-    public ImmutableArray<string> Roots => ["nettverk"];
+    public ImmutableArray<string> Roots => ["nettverk", "organisasjoner"];
 
     public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
     {
         ["nettverk"] => All(at),
         ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => One(at, id, cancellation),
+        ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => Member(at, id, cancellation),
         _ => null,
     };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        at.Networks.Select(it => new SitemapEntry(at.Links.Of(it.Id))).Prepend(new(at.Links.Networks)).ToAsyncEnumerable();
+        at.Networks.Select(it => at.Links.Of(it.Id))
+            .Concat(at.Partners.Where(it => !at.IsExample(it.Id)).Select(it => at.PageOf(it.Id)))
+            .Prepend(at.Links.Networks).Select(it => new SitemapEntry(it)).ToAsyncEnumerable();
 
     private async Task<Outcome<SitePage>> All(SiteContext at) => await renderer.Render<NetworksPage>(at, at.Networks);
 
@@ -48,12 +54,47 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
             return network.Refusal;
         }
 
-        var members = await grains.NetworkQueries.Members(id, new(MembershipState.Active, null), null, MembersShown, cancellation);
-        var news = await grains.WithoutActivities(await grains.FeedQueries.Page(FeedId.OfNetwork(id), long.MaxValue, NewsShown, cancellation), cancellation);
-        var coming = AgendaSelection.Coming(at.Today) with { Selection = new() { Networks = [id] }, WithoutCancelled = true, IsFirstOfEach = true };
-        var next = (await grains.AgendaQueries.Read(coming, null, ActivitiesShown, cancellation)).Items;
-        var centres = at.Centres.Select(it => it.Id).ToImmutableHashSet();
-        var shown = members.Where(it => !at.ClosedCentres.Any(centre => centre.Id == it.Member)).OrderBy(it => it.Role != "coordinator");
-        return await renderer.Render<NetworkPage>(at, new ShownNetwork(network.Value, [.. shown], centres, news, next));
+        var isClosed = network.Value.IsClosed;
+        var participants = await AllPages.Read<Participant>(
+            (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation));
+        var members = participants.Where(it => isClosed || TakesPart(it))
+            .OrderBy(it => it.Role != MembershipView.Coordinator).ThenBy(it => it.Name, NorwegianOrder.Names);
+        var items = await SharedItems.Of(FeedId.OfNetwork(id), grains, at, cancellation);
+        var responses = await AllPages.Read<SubmittedResponse>((last, limit) => grains.ConsultationQueries.Submitted(
+            new() { Networks = [id] }, last is null ? null : new(last.Submitted, last.Consultation), limit, cancellation));
+        var report = isClosed ? await Report(id, cancellation) : null;
+        return await renderer.Render<NetworkPage>(at, new ShownNetwork(network.Value, [.. members], items, responses, report));
+
+        bool TakesPart(Participant member) =>
+            member.Periods[^1].Until is null && at.ClosedCentres.All(it => it.Id != member.Organisation);
+    }
+
+    /// <summary>All listed activities of a network, latest first.</summary>
+    public static Task<ImmutableArray<ActivityView>> ActivitiesOf(IGrainFactory grains, NetworkId id, CancellationToken cancellation)
+    {
+        ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null);
+        return AllPages.Read<ActivityView>((last, limit) =>
+            grains.ActivityQueries.List(Caller.Public, filter, last is null ? null : new(last.Dated, last.Id), limit, cancellation));
+    }
+
+    private async Task<ShownReport> Report(NetworkId id, CancellationToken cancellation)
+    {
+        var figures = await grains.NetworkQueries.Figures(id, cancellation);
+        var activities = await ActivitiesOf(grains, id, cancellation);
+        return new(figures.Updates, activities.RemoveAll(it => it.State is ActivityState.Cancelled or ActivityState.Postponed));
+    }
+
+    private async Task<Outcome<SitePage>> Member(SiteContext at, OrganisationId id, CancellationToken cancellation)
+    {
+        var member = await grains.Member(id).Get(cancellation);
+        if (!member.Succeeded)
+        {
+            return member.Refusal;
+        }
+
+        var memberships = await grains.NetworkQueries.MembershipsOf(id, cancellation);
+        var active = memberships.RemoveAll(it => it.State != MembershipState.Active);
+        var items = await SharedItems.Of(FeedId.OfMember(id), grains, at, cancellation);
+        return await renderer.Render<MemberPage>(at, new ShownMember(member.Value, active, items));
     }
 }

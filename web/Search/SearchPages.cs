@@ -30,6 +30,9 @@ public sealed record ShownResults(string? Words, ImmutableArray<FoundThing> Foun
 
     /// <summary>True if nothing was found. Whoever searched may need help all the same, so the numbers and an open door stand below.</summary>
     public bool IsLost { get; init; }
+
+    /// <summary>The member organisations that the words name.</summary>
+    public ImmutableArray<FoundMember> Members { get; init; } = [];
 }
 
 /// <summary>Renders the search page.</summary>
@@ -63,7 +66,8 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         var help = isFirst ? await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation) : [];
         var near = isFirst ? await grains.DoorQueries.Near(words, at.Now, cancellation) : null;
         var found = await Find(words, query.AfterFound, PageSize + 1, cancellation);
-        var isLost = isFirst && found.IsEmpty && help.IsEmpty;
+        var members = isFirst ? await FoundMember.Named(words, grains, at, cancellation) : [];
+        var isLost = isFirst && found.IsEmpty && members.IsEmpty && help.IsEmpty;
         near = near is { IsGuess: true } && !isLost ? null : near; // many words are nearly the name of a place
         var all = (isLost || !help.IsEmpty) && near is null ? await ToVisit(at, cancellation) : [];
         var page = found[..Math.Min(PageSize, found.Length)];
@@ -74,6 +78,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         ShownResults results = new(words, shown, more, shown.IsEmpty ? await Suggestions(words, cancellation) : [])
         {
             Help = isLost ? Numbers(at.Words.Language) : help, Doors = all, Near = near, IsLost = isLost,
+            Members = members,
         };
         return (await renderer.Render<SearchPage>(at, results)).RightUntilChange([.. all, .. near?.Doors ?? []]);
     }
@@ -122,5 +127,5 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     private Task<ImmutableArray<FoundThing>> Find(string words, SearchCursor? after, int limit, CancellationToken cancellation) =>
-        grains.SearchQueries.Find(Caller.Public, new() { Words = words }, after, limit, cancellation);
+        grains.SearchQueries.FindAll(Caller.Public, new() { Words = words }, after, limit, cancellation);
 }

@@ -29,6 +29,7 @@ internal static class SelectionNames
         public IEnumerable<UnknownName> UnknownIn(Selection selection) =>
         [
             .. selection.Centres.Except(at.Centres.Concat(at.ClosedCentres).Select(it => it.Id)).Select(it => new UnknownName("centre", it.Value)),
+            .. selection.Members.Where(it => !at.IsMember(it)).Select(it => new UnknownName("member", it.Value)),
             .. selection.Networks.Except(at.Networks.Select(it => it.Id)).Select(it => new UnknownName("network", it.Value)),
             .. selection.Regions.Where(it => at.RegionNamed(it) is null).Select(it => new UnknownName("region", it)),
             .. selection.Place is { } place && Whereabouts.Sought(place) is null ? new UnknownName[] { new("place", place) } : [],
@@ -48,6 +49,7 @@ internal static class SelectionNames
         /// <summary>Names all but the centres and the period. The place is the one that was understood, so that a wrong guess shows.</summary>
         public IEnumerable<string> SubjectsOf(Selection selection, string language, string near) =>
         [
+            .. selection.Members.Select(at.NameOf),
             .. selection.Networks.Select(at.NameOf),
             .. selection.Topics.Select(it => RecoveryTopic.LabelOf(it, language)),
             .. selection.Tags.Select(it => at.Words.IsEnglish ? SuggestedTag.InEnglish(it) : it),

@@ -113,6 +113,7 @@ internal static class ShareWords
         public string FieldOf(string parameter) => parameter switch
         {
             "centre" => words["Sentre", "Senter", "Centres"],
+            "member" => words["Medlemmer", "Medlemmer", "Members"],
             "network" => words["Nettverk", "Nettverk", "Networks"],
             "region" => words["Region", "Region", "Region"],
             "place" => words["I nærheten av", "I nærleiken av", "Near"],

@@ -24,6 +24,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         };
         return ShareChoice.Of(
             PublicList.Of(query.IsJoint ? FeedId.Joint : FeedId.All),
+            ("network", query.Network?.Value), ("member", query.Member?.Value),
             ("centre", query.Centre?.Value), ("topic", query.Topic), ("tag", query.Tag), ("from", Day(first)), ("to", Day(last)));
     }
 
@@ -43,6 +44,8 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
             query.Tag,
             query.Month is { } month ? NorwegianDates.MonthAndYear(month, words) : query.Year?.ToString(CultureInfo.InvariantCulture),
             query.Centre is { } centre ? at.NameOf(centre) : null,
+            query.Member is { } member ? at.NameOf(member) : null,
+            query.Network is { } network ? at.NameOf(network) : null,
         ];
         var title = $"{(query.IsJoint ? words.JointNews : words.News)}: {string.Join(", ", subjects.OfType<string>())}";
         return await renderer.Render<NewsPage>(at, new NewsList(

@@ -4,6 +4,7 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Files;
 using NetworkBackend.Html;
+using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Recommendations;
@@ -48,6 +49,9 @@ public sealed record ShownUpdate(
 
     /// <summary>The recommendations of a report; null if it has none.</summary>
     public RecommendationsView? Recommendations { get; init; }
+
+    /// <summary>The networks that it belongs to.</summary>
+    public ImmutableArray<NetworkId> Networks { get; init; } = [];
 }
 
 /// <summary>Renders the pages of updates.</summary>
@@ -75,7 +79,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var feeds = new[] { query.Topic is not null, query.Centre is not null, query.IsJoint }.Count(it => it);
-        if (query is not { Tag: null, Month: null, Year: null } || feeds > 1)
+        if (query is not { Tag: null, Month: null, Year: null, Network: null, Member: null } || feeds > 1)
         {
             return await archive.List(at, query, cancellation);
         }
@@ -138,6 +142,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         var page = await renderer.Render<UpdatePage>(
             at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
             {
+                Networks = update.Value.Content.Networks,
                 OlderFiles = entry.Files.IsEmpty ? [] : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = update.Value.Content.Material is null ? null : (await grains.Recommendations(id).Get(Caller.Public, cancellation)).Value,
             });

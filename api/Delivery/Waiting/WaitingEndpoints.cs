@@ -7,6 +7,7 @@ using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -24,12 +25,13 @@ namespace NetworkBackend.Api.Waiting;
 /// <param name="Update">The update; null for the others.</param>
 /// <param name="AskedBy">The organisation that requested it; null if there is none.</param>
 /// <param name="Offering">The offering; null for the others.</param>
+/// <param name="Network">The network; null for the others.</param>
 internal sealed record WaitingResponse(
     string Type, string Title, DateTimeOffset? Deadline, ConsultationId? Consultation, ActivityId? Activity, SourceId? Source, UpdateId? Update,
-    OrganisationId? AskedBy, OfferingId? Offering)
+    OrganisationId? AskedBy, OfferingId? Offering, NetworkId? Network)
 {
     public static WaitingResponse From(WaitingTask it) =>
-        new(it.Type, it.Title, it.Deadline, it.Consultation, it.Activity, it.Source, it.Update, it.AskedBy, it.Offering);
+        new(it.Type, it.Title, it.Deadline, it.Consultation, it.Activity, it.Source, it.Update, it.AskedBy, it.Offering, it.Network);
 }
 
 internal sealed class WaitingEndpoints : IEndpoints

@@ -29,6 +29,8 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Picture">Its main picture.</param>
 /// <param name="PinnedUntil">Until when it is pinned. Only for entries in <c>pinned</c>.</param>
 /// <param name="Page">The path of its page on the public site. Only for public updates.</param>
+/// <param name="Members">The member organisations that stand behind it.</param>
+/// <param name="OwnerKind">Whether the owner is a centre or a member.</param>
 internal sealed record FeedEntryResponse(
     string Id,
     long Seq,
@@ -41,6 +43,8 @@ internal sealed record FeedEntryResponse(
     DateTimeOffset? Revised,
     OrganisationId Owner,
     ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<OrganisationId> Members,
+    OwnerKind OwnerKind,
     ImmutableArray<string> Topics,
     ImmutableArray<string> Tags,
     string? Language,
@@ -63,7 +67,9 @@ internal sealed record FeedEntryResponse(
             Published: entry.Published,
             Revised: entry.Revised,
             Owner: entry.Owner,
-            Centres: entry.Centres,
+            Centres: entry.Centres.RemoveRange(entry.Members),
+            Members: entry.Members,
+            OwnerKind: entry.Members.Contains(entry.Owner) ? OwnerKind.Member : OwnerKind.Centre,
             Topics: entry.Topics,
             Tags: entry.Tags,
             Language: text?.Language,

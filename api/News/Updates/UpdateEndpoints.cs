@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.Updates;
 
 internal sealed class UpdateEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Updates", "News that one centre owns. Other centres can accept an invitation to co-publish it.");
+    public static ApiChapter Chapter { get; } = new("Updates", "News that a centre or member owns. Others can accept an invitation to co-publish it.");
 
     public static ExportedKind Exported { get; } = ExportedKind.Of<UpdateView>(5, UpdateView.Changes, UpdateResponse.From);
 

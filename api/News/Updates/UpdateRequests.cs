@@ -59,7 +59,7 @@ internal sealed record UpdateRequest
     public static Problem PublishedAndScheduled { get; } =
         GatewayProblems.Shape.With([new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there"))]);
 
-    /// <summary>The centre that owns the update.</summary>
+    /// <summary>The centre or member that owns the update. A member must name a network that has <c>membersPublish</c>.</summary>
     public required OrganisationId Owner { get; init; }
 
     /// <summary>The texts, one for each language. Omit it only to copy the text of the source, or of another update.</summary>
@@ -79,6 +79,10 @@ internal sealed record UpdateRequest
     /// <summary>The centres to invite to co-publish the update.</summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId> InviteCentres { get; init; } = [];
+
+    /// <summary>The member organisations to invite to co-publish the update. They answer as centres do.</summary>
+    [MaxLength(200), Distinct]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 
     /// <summary>The networks in whose feeds the update appears.</summary>
     [MaxLength(50), Distinct]
@@ -124,6 +128,7 @@ internal sealed record UpdateRequest
         PublishAt: PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt), Source: Source?.ToSource())
         {
             Publish = Publish, Files = Files, RequiresBody = RequireBody, CopyOf = CopyOf,
+            InviteMembers = InviteMembers,
         };
 }
 
@@ -153,6 +158,10 @@ internal sealed record UpdatePatch : IMergePatch
     /// <summary>Further centres to invite. Earlier invitations stay.</summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? InviteCentres { get; init; }
+
+    /// <summary>Further member organisations to invite. Earlier invitations stay.</summary>
+    [MaxLength(200), Distinct]
+    public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 
     /// <summary>Who can read the published update. It cannot change after the publication, or after another centre was invited.</summary>
     [OneOf("public", "members")]
@@ -200,6 +209,7 @@ internal sealed record UpdatePatch : IMergePatch
         PictureId.TryFrom(Picture, out var picture) ? picture : null, Picture is "")
     {
         Kind = KindOf(NewContent is true),
+        InviteMembers = InviteMembers ?? [],
         Files = Files,
         Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
         Material = IsMaterial is false ? null : Material?.ToMaterial(),

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Api.Files;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Api.Updates.Html;
 using NetworkBackend.Feeds;
@@ -20,6 +21,22 @@ internal sealed record ConsentResponse(
     OrganisationId Id, ConsentState Consent, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Comment = null)
 {
     public static ConsentResponse From(CentreConsent centre) => new(centre.Id, centre.Consent, centre.Comment);
+
+    public static ImmutableArray<ConsentResponse> OfCentres(ImmutableArray<CentreConsent> all) =>
+        [.. all.Where(it => !it.IsMember).Select(From)];
+
+    public static ImmutableArray<ConsentResponse> OfMembers(ImmutableArray<CentreConsent> all) =>
+        [.. all.Where(it => it.IsMember).Select(From)];
+
+    public static OwnerKind KindOfOwner(ImmutableArray<CentreConsent> all) =>
+        all.Any(it => it is { Consent: ConsentState.Owner, IsMember: true }) ? OwnerKind.Member : OwnerKind.Centre;
+}
+
+/// <summary>Whether an owner is listed in <c>/v1/centres</c> or in <c>/v1/members</c>.</summary>
+internal enum OwnerKind
+{
+    Centre,
+    Member,
 }
 
 /// <summary>Whether an update was written here or imported.</summary>
@@ -62,6 +79,8 @@ internal sealed record UpdateResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PictureId? Picture,
     ImmutableArray<RedactionResponse> Redactions,
     ImmutableArray<ConsentResponse> Centres,
+    ImmutableArray<ConsentResponse> Members,
+    OwnerKind OwnerKind,
     Origin Origin,
     DateTimeOffset Created,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? PublishAt,
@@ -77,7 +96,8 @@ internal sealed record UpdateResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<MediaRecord>? Media,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] MaterialRecord? Material) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] MaterialRecord? Material,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<NetworkRemovalResponse>? RemovedFrom) : ITagged
 {
     /// <summary>The suffix of the ETag for callers who see all fields.</summary>
     public const string Full = "full";
@@ -108,7 +128,9 @@ internal sealed record UpdateResponse(
         Audience: view.Content.Audience,
         Picture: view.Content.Picture,
         Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
-        Centres: [.. view.Centres.Select(ConsentResponse.From)],
+        Centres: ConsentResponse.OfCentres(view.Centres),
+        Members: ConsentResponse.OfMembers(view.Centres),
+        OwnerKind: ConsentResponse.KindOfOwner(view.Centres),
         Origin: view.Imported is null ? Origin.Native : Origin.Imported,
         Created: view.Created,
         PublishAt: view.PublishAt,
@@ -124,7 +146,8 @@ internal sealed record UpdateResponse(
         Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public ? PageOf(view.Id) : null,
         Files: FilesOf(view.Content),
         Media: MediaOf(view.Content),
-        Material: MaterialRecord.From(view.Content.Material))
+        Material: MaterialRecord.From(view.Content.Material),
+        RemovedFrom: NetworkRemovalResponse.From(view.Removals))
     {
         Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
     };

@@ -24,6 +24,7 @@ internal sealed class NetworkEndpoints : IEndpoints
         group.MapPatch("/{id}", Patch).Is(NetworkOperations.PatchNetwork);
         group.MapMemberships();
         group.MapSync();
+        group.MapRemovals();
         group.MapReport();
     }
 

@@ -12,9 +12,9 @@ internal static class NetworkOperations
     public static Operation ListNetworks { get; } = Operation.Read("listNetworks", "Lists the networks.") with { Cost = RequestCosts.Page };
     public static Operation GetNetwork { get; } = Operation.Read("getNetwork", "Returns a network.");
     public static Operation PutNetwork { get; } = Operation.Put(
-        "putNetwork", "Creates a network, or changes its profile.", "networks.write").For(Access.Operators);
+        "putNetwork", "Creates a network, or changes its profile.", "networks.write").For(leadersOfCoordinator);
     public static Operation PatchNetwork { get; } = Operation.Change(
-        "patchNetwork", "Changes single fields of a network.", "networks.write").For(Access.Operators);
+        "patchNetwork", "Changes single fields of a network.", "networks.write").For(leadersOfCoordinator);
     public static Operation GetNetworkReport { get; } = Operation.Read(
         "getNetworkReport", "Returns a network's report: its members over time, and its updates, activities and responses.") with { Cost = RequestCosts.Page };
     public static Operation ListMemberships { get; } = Operation.Read(
@@ -30,6 +30,9 @@ internal static class NetworkOperations
         "syncMemberships",
         "Updates a network's memberships from a list. "
         + "Organisations that are not in the list keep their membership.",
-        "memberships.write").For(Access.Operators);
+        "memberships.write").For(leadersOfCoordinator);
     public static Operation LeaveNetwork { get; } = Operation.Write("leaveNetwork", "Ends a membership.", "memberships.write").For(leadersOfMember);
+
+    public static Operation RemoveUpdate { get; } = Operation.Write(
+        "removeUpdateFromNetwork", "Removes a network from a published update for good.", "networks.write", 204).For(leadersOfCoordinator);
 }

@@ -10,7 +10,7 @@ using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;
 
-/// <summary>The profile of a network. Only operators can change it.</summary>
+/// <summary>The profile of a network. Leaders of its coordinators, and operators, can change it.</summary>
 [TextsOf<NetworkProfile>]
 internal sealed partial record NetworkRequest : IIdentified
 {
@@ -33,10 +33,15 @@ internal sealed partial record NetworkRequest : IIdentified
     /// <summary>The last day. Required for learning networks.</summary>
     public DateOnly? To { get; init; }
 
+    /// <summary>
+    /// True if members that are not centres may own new items in the network; false at first. Omit it to keep the setting.
+    /// </summary>
+    public bool? MembersPublish { get; init; }
+
     /// <summary>Ignored. Accepted so that a response can be sent back unchanged; the state follows from the last day.</summary>
     public NetworkState? State { get; init; }
 
-    public NetworkProfile ToProfile() => AddTextsTo(new(Kind, Name, Goals, From, To));
+    public NetworkProfile ToProfile() => AddTextsTo(new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish));
 }
 
 /// <summary>Whether a network is still active.</summary>
@@ -51,6 +56,9 @@ internal enum NetworkState
 internal sealed partial record NetworkResponse(
     NetworkId Id, NetworkKind Kind, string Name, ImmutableArray<string> Goals, DateOnly? From, DateOnly? To, NetworkState State) : ITagged
 {
+    /// <summary>True if members that are not centres may own new items in the network.</summary>
+    public bool MembersPublish { get; private init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -60,6 +68,7 @@ internal sealed partial record NetworkResponse(
             view.Id, view.Profile.Kind, view.Profile.Name, view.Profile.Goals, view.Profile.From, view.Profile.To,
             view.IsClosed ? NetworkState.Closed : NetworkState.Active)
         {
+            MembersPublish = view.Profile.MembersPublish is true,
             Tag = EntityTag.Of(view.Version, view.IsClosed ? "closed" : null),
         }.WithTextsOf(view.Profile);
 }

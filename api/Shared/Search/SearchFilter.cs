@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.Search;
 internal sealed partial record SearchFilter(Selection Selection, Page Page, SearchCursor? After, Problem? Wordless)
     : IBound, IEndpointParameterMetadataProvider
 {
-    private static readonly SelectionRules rules = new("q", "kind", "centre", "network", "topic", "tag", "lang", "from", "to")
+    private static readonly SelectionRules rules = new("q", "kind", "centre", "member", "network", "topic", "tag", "lang", "from", "to")
     {
         Kinds = SelectionRules.NamesOf<ThingKind>(),
         TakesUnknownTopic = true,

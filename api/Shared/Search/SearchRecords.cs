@@ -17,6 +17,7 @@ internal sealed record FoundThingResponse(
     MarkedTextResponse Title,
     MarkedTextResponse Snippet,
     ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<OrganisationId> Members,
     ImmutableArray<NetworkId> Networks,
     ImmutableArray<string> Topics)
 {
@@ -29,6 +30,7 @@ internal sealed record FoundThingResponse(
         Title: MarkedTextResponse.From(it.Title),
         Snippet: MarkedTextResponse.From(it.Snippet),
         Centres: it.Centres,
+        Members: it.Members,
         Networks: it.Networks,
         Topics: it.Topics);
 }

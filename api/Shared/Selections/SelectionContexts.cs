@@ -20,7 +20,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
 
     /// <summary>For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.</summary>
     public async Task<Problem?> UnknownLocation(Selection selection, HttpContext http) =>
-        selection.IsByLocation ? Unknown(selection with { Centres = [], Networks = [] }, await Of(selection, http), _ => null) : null;
+        selection.IsByLocation ? Unknown(selection with { Centres = [], Members = [], Networks = [] }, await Of(selection, http), _ => null) : null;
 
     /// <summary>The problem of a feed or calendar; null if everything exists, also the period.</summary>
     public static Problem? UnknownToFeed(Selection selection, SiteContext at) => selection.HasEmptyPeriod

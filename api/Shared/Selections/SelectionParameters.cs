@@ -37,6 +37,11 @@ internal static class SelectionParameters
     private static QueryParameter Described(string name, SelectionRules rules, string dated) => name switch
     {
         "centre" => Text(name, "Only items of these centres: ids, separated by commas.", LongestIds),
+        "member" => Text(
+            name,
+            "Only items of these member organisations: ids, separated by commas. "
+            + "Items that no centre stands behind are included only with `member` or `network`.",
+            LongestIds),
         "network" => Text(name, "Only items of these networks: ids, separated by commas.", LongestIds),
         "region" => Text(name, "Only items of centres with this `region`, for example Innlandet. Repeat it for several."),
         "place" => Text(name, "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."),

@@ -4,6 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Sources;
@@ -33,18 +34,23 @@ public sealed partial record WaitingTask(
     [Id(0)]
     public string? EnglishTitle { get; init; }
 
+    /// <summary>The network, for tasks about memberships.</summary>
+    [Id(1)]
+    public NetworkId? Network { get; init; }
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
     public string Name => $"{Type} {Subject}";
 
-    private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value;
+    private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value;
 
     /// <summary>Returns the path of its page at the desk.</summary>
     public string AddressFor(OrganisationId organisation) => $"/desk/{organisation}/" + this switch
     {
         { Update: { } update, Type: WaitingTypes.Recommendation or WaitingTypes.LookAgain } => $"saker/{update}/anbefalinger",
+        { Network: { } network } => $"nettverk/{network}",
         { Update: { } update } => $"saker/{update}",
         { Consultation: { } consultation, Section: { } section } => string.Create(CultureInfo.InvariantCulture, $"svar/{consultation}/del/{section}"),
         { Consultation: { } consultation } => $"svar/{consultation}",
@@ -91,6 +97,15 @@ public static class WaitingTypes
 
     /// <summary>Decide whether to respond to a public consultation.</summary>
     public const string Hearing = "consultation.discovered";
+
+    /// <summary>Accept or decline an invitation to a network.</summary>
+    public const string Membership = "membership.invited";
+
+    /// <summary>Answer the applications to a network that the organisation coordinates.</summary>
+    public const string Application = "membership.applied";
+
+    /// <summary>Read why a coordinator removed its network from the organisation's update or activity.</summary>
+    public const string NetworkRemoved = "network.removed";
 
     /// <summary>Accept or decline to co-publish another centre's update.</summary>
     public const string Consent = "update.invited";
@@ -159,7 +174,7 @@ public static class WaitingTypes
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous, HoursContact];
+        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -45,7 +45,12 @@ public sealed partial record FeedEntry(
     DateTimeOffset? PinnedUntil,
     bool IsImported,
     long Stands = 0,
-    ShownPicture? Picture = null);
+    ShownPicture? Picture = null)
+{
+    /// <summary>Those of <see cref="Centres"/> that are member organisations.</summary>
+    [Id(0)]
+    public ImmutableArray<OrganisationId> Members { get; init; } = [];
+}
 
 /// <summary>The newest entries of a feed, without gaps.</summary>
 /// <param name="Version">The feed's version that this reflects.</param>

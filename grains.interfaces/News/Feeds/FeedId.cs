@@ -10,8 +10,8 @@ namespace NetworkBackend.Feeds;
 /// <param name="Value">The text form, as in the URL after <c>/v1/feeds/</c>.</param>
 [GenerateSerializer, Immutable, Alias("feed-id")]
 [IdFormat(
-    "joint, all, centres/{id}, networks/{id}, networks/{id}/members, or topics/{key}",
-    $"^(joint|all|(centres|topics)/{SlugFormatAttribute.Slug}|networks/{SlugFormatAttribute.Slug}(/members)?)$",
+    "joint, all, centres/{id}, members/{id}, networks/{id}, networks/{id}/members, or topics/{key}",
+    $"^(joint|all|(centres|members|topics)/{SlugFormatAttribute.Slug}|networks/{SlugFormatAttribute.Slug}(/members)?)$",
     "centres/kbt")]
 public readonly partial record struct FeedId(string Value)
 {
@@ -23,6 +23,15 @@ public readonly partial record struct FeedId(string Value)
 
     /// <summary>Returns the feed of a centre: its own updates and those that it co-publishes.</summary>
     public static FeedId OfCentre(OrganisationId centre) => new($"centres/{centre.Value}");
+
+    /// <summary>The public updates that a member organisation stands behind.</summary>
+    public static FeedId OfMember(OrganisationId member) => new($"members/{member.Value}");
+
+    /// <summary>The public updates that members own. It has no address: selections find in it what <see cref="All"/> lacks.</summary>
+    public static FeedId OwnedByMembers { get; } = new("members");
+
+    /// <summary>The member organisation whose feed this is; null for other feeds.</summary>
+    public OrganisationId? Member => Value.Split('/') is ["members", var member] ? new OrganisationId(member) : null;
 
     /// <summary>Returns the public feed of a network.</summary>
     public static FeedId OfNetwork(NetworkId network) => new($"networks/{network.Value}");
@@ -47,7 +56,7 @@ public readonly partial record struct FeedId(string Value)
     {
         var fits = text is "joint" or "all" || text?.Split('/') switch
         {
-            ["centres" or "networks" or "topics", var name] => IdShape.IsSlug(name),
+            ["centres" or "members" or "networks" or "topics", var name] => IdShape.IsSlug(name),
             ["networks", var network, "members"] => IdShape.IsSlug(network),
             _ => false,
         };

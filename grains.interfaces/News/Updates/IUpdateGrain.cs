@@ -3,6 +3,7 @@ using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 
@@ -111,4 +112,11 @@ public interface IUpdateGrain : ITells, IActsWhenDue
 
     /// <summary>Restores a deleted draft, with its invitations and without its schedule. Idempotent.</summary>
     [Alias("restore")] Task<Outcome<UpdateView>> Restore(Command command, CancellationToken cancellation);
+
+    /// <summary>
+    /// Removes a network for good. A member's update, or one for members, is withdrawn with its last network. For leaders
+    /// of the network's coordinators. Idempotent.
+    /// </summary>
+    [Alias("remove-network")] Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command, NetworkRemoval removal, CancellationToken cancellation);
 }

@@ -44,6 +44,10 @@ public sealed partial record UpdateFilter(
     /// <summary>What a request selects besides. Its words do not count.</summary>
     [Id(4)]
     public Selection Selection { get; init; } = Selection.All;
+
+    /// <summary>All published updates.</summary>
+    public static UpdateFilter Published { get; } =
+        new(Owner: null, Centre: null, Network: null, Topic: null, Tag: null, UpdateState.Published, From: null, To: null);
 }
 
 /// <summary>The subject of an automatic announcement: a confirmed activity or a submitted response.</summary>

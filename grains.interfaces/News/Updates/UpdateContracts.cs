@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
@@ -166,6 +167,10 @@ public sealed partial record UpdateDraft(
     /// <summary>Another update of the owner, whose content fills what this draft leaves empty.</summary>
     [Id(3)]
     public UpdateId? CopyOf { get; init; }
+
+    /// <summary>Member organisations to invite to co-publish.</summary>
+    [Id(4)]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 }
 
 /// <summary>Changes to an update. Null fields stay unchanged.</summary>
@@ -237,6 +242,10 @@ public sealed partial record UpdateChange(
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now) =>
         IsNoMaterial ? null : Material is { } to ? KeepsForWhom ? to with { ForWhom = now?.ForWhom ?? [] } : to : now;
+
+    /// <summary>Member organisations to invite to co-publish.</summary>
+    [Id(11)]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 }
 
 /// <summary>When a draft is published.</summary>
@@ -258,7 +267,12 @@ public sealed partial record Publication(Moment? At, bool IsNow = false)
 /// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
 /// <param name="Comment">What it wrote with its answer. Only for the owner and the centre itself; null in lists.</param>
 [GenerateSerializer, Immutable, Alias("centre-consent")]
-public sealed partial record CentreConsent(OrganisationId Id, ConsentState Consent, bool IsAskedAgain = false, string? Comment = null);
+public sealed partial record CentreConsent(OrganisationId Id, ConsentState Consent, bool IsAskedAgain = false, string? Comment = null)
+{
+    /// <summary>True for a member organisation, false for a centre.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsMember { get; init; }
+}
 
 /// <summary>An invited centre's answer.</summary>
 /// <param name="Centre">The centre.</param>
@@ -329,6 +343,10 @@ public sealed partial record UpdateView(
     /// <summary>The centres whose answers the owner has not read; empty in lists.</summary>
     [Id(2)]
     public ImmutableArray<OrganisationId> Answered { get; init; } = [];
+
+    /// <summary>The networks that coordinators removed from it. Only for its owner.</summary>
+    [Id(3)]
+    public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
 }
 
 /// <summary>A co-publisher whose consent is for an earlier revision.</summary>

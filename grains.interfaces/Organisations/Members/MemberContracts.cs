@@ -19,6 +19,9 @@ public readonly partial record struct OrganisationId(string Value);
 /// <param name="Municipality">The municipality number: four digits as text, with its leading zero.</param>
 /// <param name="MunicipalityFrom">The first day on which that number applies; null if unknown or unlimited.</param>
 /// <param name="MunicipalityTo">The last day on which it applies; null if unknown or unlimited.</param>
+/// <param name="Summary">What the organisation does. A change erases the earlier text.</param>
+/// <param name="Site">The URL of its website.</param>
+/// <param name="RecoveryContacts">Its recovery contacts, and how to reach them. A change erases the earlier text.</param>
 [GenerateSerializer, Immutable, Alias("member-profile")]
 public sealed partial record MemberProfile(
     string Kind,
@@ -26,7 +29,13 @@ public sealed partial record MemberProfile(
     string? OrganisationNumber,
     string? Municipality,
     DateOnly? MunicipalityFrom = null,
-    DateOnly? MunicipalityTo = null);
+    DateOnly? MunicipalityTo = null,
+    [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
+    string? Summary = null,
+    [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)]
+    string? Site = null,
+    [Text(4000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
+    string? RecoveryContacts = null);
 
 /// <summary>A member organisation, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
+using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 
@@ -31,13 +32,21 @@ public enum NetworkKind
 /// <param name="Goals">Its goals.</param>
 /// <param name="From">Its first day.</param>
 /// <param name="To">Its last day; required for a learning network.</param>
+/// <param name="Purpose">What the network is for. A change erases the earlier text.</param>
+/// <param name="Contact">Whom to contact about the network. A change erases the earlier text.</param>
+/// <param name="MembersPublish">True if members that are not centres may own items in it. In a change, null keeps it.</param>
 [GenerateSerializer, Immutable, Alias("network-profile")]
 public sealed partial record NetworkProfile(
     NetworkKind Kind,
     [Text(200, ErasedBy.Nothing, Public = true, Searched = true)] string Name,
     [Text(1000, ErasedBy.Nothing, MaxItems = 50, Public = true, Searched = true)] ImmutableArray<string> Goals,
     DateOnly? From,
-    DateOnly? To);
+    DateOnly? To,
+    [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, Searched = true, KeptIfOmitted = true)]
+    string? Purpose = null,
+    [Text(1000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
+    string? Contact = null,
+    bool? MembersPublish = null);
 
 /// <summary>A network, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>
@@ -56,9 +65,12 @@ public sealed partial record NetworkView(NetworkId Id, long Version, NetworkProf
 
 /// <summary>A network. Keyed by <see cref="NetworkId"/>.</summary>
 [Alias("network"), GrainKey<NetworkId>('n')]
-public interface INetworkGrain : IGrainWithStringKey
+public interface INetworkGrain : ITells
 {
-    /// <summary>Creates the network or replaces its profile. For operators. Idempotent.</summary>
+    /// <summary>
+    /// Creates the network or replaces its profile. A leader who creates it makes their organisation its coordinator.
+    /// Leaders of coordinators, and operators, change it. Idempotent.
+    /// </summary>
     [Alias("put")] Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation);
 
     /// <summary>Returns the network, or <c>network.not_found</c>.</summary>
@@ -105,6 +117,12 @@ public sealed partial record MembershipView(
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new(
         "membership", "/v1/networks/{network}/members/{member}", "membership.agreed", "membership.left", "membership.role_changed");
+
+    /// <summary>The role of those who run a network.</summary>
+    public const string Coordinator = "coordinator";
+
+    /// <summary>All roles.</summary>
+    public static ImmutableArray<string> Roles { get; } = [Coordinator, "member", "observer", "supporter"];
 }
 
 /// <summary>An organisation's membership in a network, which both sides have to accept. Keyed by network and organisation.</summary>
@@ -130,6 +148,12 @@ public interface IMembershipGrain : IGrainWithStringKey
 
     /// <summary>Ends the membership.</summary>
     [Alias("leave")] Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
+
+    /// <summary>Ends the membership, invitation or application, unless the network would have no coordinator left.</summary>
+    [Alias("end")] Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
+
+    /// <summary>Gives a member another role, unless the network would have no coordinator left.</summary>
+    [Alias("change-role")] Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
 }
 
 /// <summary>The relation of an organisation to a network.</summary>
@@ -137,8 +161,16 @@ public interface IMembershipGrain : IGrainWithStringKey
 /// <param name="Exists">True if the network exists.</param>
 /// <param name="IsClosed">True after its last day.</param>
 /// <param name="IsMember">True if the organisation is a member now.</param>
+/// <param name="MembersPublish">True if members that are not centres may own items in it.</param>
 [GenerateSerializer, Immutable, Alias("network-standing")]
-public sealed partial record NetworkStanding(NetworkId Id, bool Exists, bool IsClosed, bool IsMember);
+public sealed partial record NetworkStanding(NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false);
+
+/// <summary>A coordinator has removed its network from an item, for good.</summary>
+/// <param name="Network">The network.</param>
+/// <param name="Reason">Why; null if that was erased.</param>
+[GenerateSerializer, Immutable, Alias("network-removal")]
+public sealed partial record NetworkRemoval(
+    NetworkId Network, [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Reason);
 
 /// <summary>Selects memberships of a network. Null matches any.</summary>
 /// <param name="State">In this state.</param>
@@ -198,4 +230,11 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>True if the organisation is a coordinator of the network.</summary>
     [Alias("coordinates")] Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns an organisation's memberships in every state, by network id.</summary>
+    [Alias("memberships-of")] Task<ImmutableArray<MembershipView>> MembershipsOf(
+        OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns the networks in which an organisation may begin a new item.</summary>
+    [Alias("open-to")] Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation);
 }

@@ -59,7 +59,12 @@ public sealed partial record FoundThing(
     ImmutableArray<OrganisationId> Centres,
     ImmutableArray<NetworkId> Networks,
     ImmutableArray<string> Topics,
-    SearchCursor Place);
+    SearchCursor Place)
+{
+    /// <summary>The member organisations that stand behind it.</summary>
+    [Id(0)]
+    public ImmutableArray<OrganisationId> Members { get; init; } = [];
+}
 
 /// <summary>Plain text with highlighted matches.</summary>
 /// <param name="Text">The text.</param>
@@ -83,4 +88,8 @@ public interface ISearchQueries : IGrainWithStringKey
     /// </summary>
     [Alias("find")]
     Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
+
+    /// <summary>The same, with what no centre stands behind although the selection names no member or network.</summary>
+    [Alias("find-all")] Task<ImmutableArray<FoundThing>> FindAll(
+        Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
 }

@@ -58,6 +58,10 @@ public sealed partial record Selection
     [Id(10)]
     public string? Language { get; init; }
 
+    /// <summary>Only items that one of these member organisations stands behind.</summary>
+    [Id(11)]
+    public ImmutableArray<OrganisationId> Members { get; init; } = [];
+
     /// <summary>True if no item is left out.</summary>
     public bool IsAll => All.Equals(this with { Language = null });
 

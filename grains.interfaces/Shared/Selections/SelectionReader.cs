@@ -38,6 +38,7 @@ public sealed class SelectionReader
         Selection = new()
         {
             Centres = Ids<OrganisationId>("centre"),
+            Members = Ids<OrganisationId>("member"),
             Networks = Ids<NetworkId>("network"),
             Regions = Repeated("region", Longest),
             Place = One("place"),

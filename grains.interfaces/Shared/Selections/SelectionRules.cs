@@ -12,7 +12,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 {
     /// <summary>All parameters, in the order of the documentation.</summary>
     public static ImmutableArray<string> AllParameters { get; } =
-        ["centre", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang"];
+        ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang"];
 
     /// <summary>Feeds of news. Only materials have a kind.</summary>
     public static SelectionRules News { get; } = new(AllParameters) { Kinds = NamesOf<MaterialKind>() };

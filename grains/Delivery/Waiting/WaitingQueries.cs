@@ -23,7 +23,7 @@ namespace NetworkBackend.Waiting;
 /// thousands.
 /// </summary>
 [GrainType("waiting-queries"), StatelessWorker, Reentrant]
-internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, TimeProvider clock) : Grain, IWaitingQueries
+internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, NetworkTasks networks, TimeProvider clock) : Grain, IWaitingQueries
 {
     private const int AtOnce = 50;
 
@@ -50,7 +50,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Tim
             Responses(staff, centre, cancellation), Hearings(centre, cancellation), Updates(staff, centre, cancellation),
             Activities(staff, centre, cancellation),
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
-            Recommendations(staff, centre, cancellation), Place(centre, cancellation));
+            Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
             .Select(it => (it.Update is null || by.MayReadUpdates()) && (it.Activity is null || by.MayReadActivities()) ? it
                 : it with { Title = "", EnglishTitle = null })

@@ -17,10 +17,10 @@ internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadMo
 
     public async Task<Outcome<FileView>> Store(Command command, FileDraft draft, CancellationToken cancellation)
     {
-        var isCentre = (await GrainFactory.Centre(draft.Owner).Get(cancellation)).Succeeded;
+        var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await Replaced(old, cancellation) : null;
         return await Viewed(
-            await Record(command, it => it.Store(Id, command.By, draft, isCentre, replaced),
+            await Record(command, it => it.Store(Id, command.By, draft, mayOwn, replaced),
                 AppendExtras.None with { Personal = [FileTables.Store(Id, draft, replaced, clock.Now())] }, cancellation), cancellation);
     }
 

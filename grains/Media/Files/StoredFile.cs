@@ -39,11 +39,11 @@ internal sealed record StoredFile
     /// <param name="id">The id of this version.</param>
     /// <param name="by">The caller.</param>
     /// <param name="draft">The file.</param>
-    /// <param name="isCentre">True if its owner is a centre.</param>
+    /// <param name="mayOwn">True if its owner may publish.</param>
     /// <param name="replaced">What it replaces; null if that does not exist, and for a new file.</param>
-    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool isCentre, ReplacedFile? replaced) =>
+    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) =>
         !by.MayEditFor(draft.Owner) ? FileRefusals.NotAnEditor
-        : !isCentre ? FileRefusals.OwnerNotACentre
+        : !mayOwn ? FileRefusals.OwnerNotACentre
         : Owner is not null ? FileRefusals.Exists
         : draft.Replaces is not null && replaced?.Owner != draft.Owner ? FileRefusals.NothingToReplace
         : new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1);
@@ -73,7 +73,7 @@ internal static class FileRefusals
         RefusalKind.Forbidden, "file.not_editor",
         "Only editors and leaders of a centre can manage its files. Use a key of that centre with one of these roles.");
     public static Refusal OwnerNotACentre { get; } = new(
-        RefusalKind.Invalid, "file.owner_not_a_centre", "Give the id of a centre in `owner`. `/v1/centres` lists them.");
+        RefusalKind.Invalid, "file.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
     public static Refusal Exists { get; } = new(
         RefusalKind.Conflict, "file.exists", "A file with this id exists already. Leave the `Idempotency-Key` out, or use a new one for each file.");
     public static Refusal NothingToReplace { get; } = new(

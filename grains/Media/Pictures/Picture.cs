@@ -42,9 +42,9 @@ internal sealed record Picture
 
     public bool IsRemoved { get; init; }
 
-    public Decision<PictureEvent> Store(Caller by, OrganisationId owner, bool isCentre, string hash) =>
+    public Decision<PictureEvent> Store(Caller by, OrganisationId owner, bool mayOwn, string hash) =>
         !by.MayEditFor(owner) ? PictureRefusals.NotAnEditor
-        : !isCentre ? PictureRefusals.OwnerNotACentre
+        : !mayOwn ? PictureRefusals.OwnerNotACentre
         : Owner is not null ? PictureRefusals.Exists
         : new PictureStored(owner, hash);
 
@@ -73,7 +73,7 @@ internal static class PictureRefusals
         RefusalKind.Forbidden, "picture.not_editor",
         "Only editors and leaders of a centre can manage its pictures. Use a key of that centre with one of these roles.");
     public static Refusal OwnerNotACentre { get; } = new(
-        RefusalKind.Invalid, "picture.owner_not_a_centre", "Give the id of a centre in `owner`. `/v1/centres` lists them.");
+        RefusalKind.Invalid, "picture.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
     public static Refusal Exists { get; } = new(
         RefusalKind.Conflict, "picture.exists", "A picture with this id exists already. Leave the `Idempotency-Key` out, or use a new one for each picture.");
 }

@@ -25,7 +25,7 @@ internal sealed class PictureGrain(
     public async Task<Outcome<PictureView>> Store(
         Command command, OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files, CancellationToken cancellation)
     {
-        var isCentre = (await GrainFactory.Centre(owner).Get(cancellation)).Succeeded;
+        var mayOwn = await GrainFactory.MayOwnMedia(owner, cancellation);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var file in files)
         {
@@ -35,7 +35,7 @@ internal sealed class PictureGrain(
         hash.AppendData(Encoding.UTF8.GetBytes(HashOf(caption)));
         var digest = Convert.ToHexStringLower(hash.GetHashAndReset());
         return await Viewed(
-            await Record(command, it => it.Store(command.By, owner, isCentre, digest).Unless(PictureCaptionFields.All.Check(caption)),
+            await Record(command, it => it.Store(command.By, owner, mayOwn, digest).Unless(PictureCaptionFields.All.Check(caption)),
                 AppendExtras.None with { Personal = StoredPictures.Store(Id, caption, files) }, cancellation), cancellation);
     }
 

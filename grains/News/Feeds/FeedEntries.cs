@@ -275,7 +275,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             PinnedUntil: row.TimeOrNull("pinned_until"),
             IsImported: row.TextOrNull("imported_from") is not null,
             Stands: row.Long("stands"),
-            Picture: StoredPictures.Of(row));
+            Picture: StoredPictures.Of(row)) { Members = [.. others.Members] };
     }
 
     private static EntryText? TextOf(IRow row) =>

@@ -43,6 +43,11 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         FeedId feed, ImmutableArray<Arrival> arrivals, bool withBodies, CancellationToken cancellation)
     {
         var rows = await entries.Of(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
+        // What no centre stands behind is missing in the common feeds. The place in the index gives its entry an id of its own.
+        var missing = arrivals.Select(it => it.Item).Where(it => it.IsOfMember)
+            .ExceptBy(rows.Select(it => it.Entry.Update), it => it.Id).ToDictionary(it => it.Id, it => it.Place);
+        var ofMembers = await entries.Of(FeedId.OwnedByMembers, [.. missing.Keys], withBodies, cancellation);
+        rows = rows.AddRange(ofMembers.Select(it => it with { Entry = it.Entry with { Place = missing[it.Entry.Update] } }));
         return [.. arrivals.Join(rows, it => it.Item.Id, it => it.Entry.Update, (arrival, row) => row with { Arrived = arrival.At })];
     }
 

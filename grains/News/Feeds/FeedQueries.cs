@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
@@ -63,13 +64,13 @@ internal sealed class FeedQueries(
         var query = by switch
         {
             { IsOperator: true } when by.MayReadUpdates() => Statement.Of(
-                $"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} ORDER BY id LIMIT {count}"),
+                $"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} ORDER BY id LIMIT {count}"),
             { Organisation: { } organisation, Role: >= Role.Reader } when by.MayReadUpdates() => Statement.Of($"""
-                SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND (members_of IS NULL OR EXISTS (
+                SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} AND (members_of IS NULL OR EXISTS (
                   SELECT 1 FROM membership_row m WHERE m.network = members_of AND m.member = {organisation.Value} AND m.state = 'active'))
                 ORDER BY id LIMIT {count}
                 """),
-            _ => Statement.Of($"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND members_of IS NULL ORDER BY id LIMIT {count}"),
+            _ => Statement.Of($"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} AND members_of IS NULL ORDER BY id LIMIT {count}"),
         };
         return readModel.Query(
             query, row => new FeedSummary(new(row.Text("id")), row.Long("version"), row.Long("count"), row.TimeOrNull("last_entry")), cancellation);
@@ -79,6 +80,7 @@ internal sealed class FeedQueries(
     {
         ({ } network, _) => by.MayReadUpdates() && await Exists(network, cancellation) && (by.IsOperator || await IsMember(by, network, cancellation)),
         (_, ["centres", var centre]) => (await GrainFactory.CentreQueries.Missing([new(centre)], cancellation)).IsEmpty,
+        (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
         (_, ["networks", var network]) => await Exists(new(network), cancellation),
         (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
         _ => true,

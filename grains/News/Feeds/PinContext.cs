@@ -23,7 +23,8 @@ internal sealed record PinContext(Caller By, FeedId Feed, bool MayRead, bool Coo
         _ => null,
     };
 
-    private bool IsOwn => By.Organisation is { } organisation && (Feed.Centre == organisation || (Feed.Network is not null && Coordinates));
+    private bool IsOwn =>
+        By.Organisation is { } organisation && ((Feed.Centre ?? Feed.Member) == organisation || (Feed.Network is not null && Coordinates));
 }
 
 /// <summary>The refusals of a feed. Their codes are public and never change.</summary>

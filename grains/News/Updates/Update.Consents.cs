@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
@@ -8,7 +9,8 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Updates;
 
 /// <summary>The words that a centre wrote with its answer.</summary>
-internal sealed record AnswerComment(OrganisationId Centre, string Hash);
+/// <remarks>The reason for removing a network is kept under the owner's id, so that it is erased in the same ways.</remarks>
+internal sealed record AnswerComment(OrganisationId Centre, string Hash, NetworkId? Removed = null);
 
 /// <summary>Invitations to co-publish, and their answers. No centre's name stands under new content that it did not accept.</summary>
 internal sealed partial record Update
@@ -104,7 +106,7 @@ internal sealed partial record Update
 
     public Decision<UpdateEvent> Read(UpdateViewer who, OrganisationId centre) =>
         (Hidden(who) ?? ForCentre(who, centre)) is { } refusal ? refusal
-        : Unread.Contains(centre) ? new AnswersRead(centre)
+        : Unread.Contains(centre) || (centre == Owner && HasUnreadRemoval) ? new AnswersRead(centre)
         : Decision.AlreadySo;
 
     /// <param name="who">The caller.</param>
@@ -173,6 +175,6 @@ internal sealed partial record Update
         };
     }
 
-    private Update With(AnswersRead it) => it.Centre == Owner ? this with { Answered = [] }
+    private Update With(AnswersRead it) => it.Centre == Owner ? this with { Answered = [], HasUnreadRemoval = false }
         : this with { Unconfirmed = [.. Unconfirmed.Select(other => other.Centre == it.Centre ? other with { IsRead = true } : other)] };
 }

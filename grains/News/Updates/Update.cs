@@ -86,14 +86,7 @@ internal sealed partial record Update
     [JsonIgnore]
     public ImmutableHashSet<FeedId> Feeds => State != UpdateState.Published || Readable.IsEmpty ? []
         : IsForMembers ? [.. Said.Networks.Select(FeedId.OfMembers)]
-        : [
-            FeedId.All,
-            FeedId.OfCentre(Owner),
-            .. Accepted.Any() ? [FeedId.Joint] : Array.Empty<FeedId>(),
-            .. Accepted.Select(FeedId.OfCentre),
-            .. Said.Networks.Select(FeedId.OfNetwork),
-            .. Said.Topics.Select(FeedId.OfTopic),
-        ];
+        : PublicFeeds();
 
     /// <summary>True for callers who see more than the public: staff of the owner and of invited centres, and operators, within their scopes.</summary>
     public bool Concerns(Caller by) => State != UpdateState.Unknown && Concerns(by, Owner, Others, Imported is not null);
@@ -101,7 +94,7 @@ internal sealed partial record Update
     /// <summary>The same for a row of a list.</summary>
     public static bool Concerns(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported) =>
         (by.MayReadFor(owner) && (by.MayReadUpdates() || (isImported && by.MayReadImports())))
-        || (by.MayReadInvitations() && others.Any(it => by.MayReadFor(it.Id)));
+        || (by.MayReadInvitations() && others.Any(it => it.Id != owner && by.MayReadFor(it.Id)));
 
     /// <summary>Why the caller cannot see the update; null if they can.</summary>
     public Refusal? Hidden(UpdateViewer who) => State switch
@@ -124,8 +117,8 @@ internal sealed partial record Update
             : by.Organisation == draft.Owner && !by.MayEditFor(draft.Owner) ? CommonRefusals.NotAnEditor
             : !by.MayEditFor(draft.Owner) ? UpdateRefusals.NotTheOwner
             : draft.FirstPublished is not null && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed
-            : facts.NotCentres.Contains(draft.Owner) ? UpdateRefusals.OwnerNotACentre
-            : draft.Invite.Contains(draft.Owner) ? UpdateRefusals.OwnerInvited
+            : facts.NotCentres.Contains(draft.Owner) || (facts.IsOfMember && said.Networks.IsEmpty) ? UpdateRefusals.OwnerNotACentre
+            : draft.Invite.Contains(draft.Owner) || draft.InviteMembers.Contains(draft.Owner) ? UpdateRefusals.OwnerInvited
             : UpdateContentRules.Check(draft.Content, draft.RequiresBody) ?? UpdateContentFields.All.Check(draft.Content)
                 ?? CheckMembers(said) ?? facts.Check(by);
         if (refusal is not null)
@@ -133,11 +126,11 @@ internal sealed partial record Update
             return refusal;
         }
 
-        List<UpdateEvent> events = [new UpdateDrafted(draft.Owner, said, draft.FirstPublished?.ToUniversalTime(), now, source)];
-        if (!draft.Invite.IsEmpty)
-        {
-            events.Add(new CentresInvited([.. draft.Invite.Distinct()]));
-        }
+        List<UpdateEvent> events =
+        [
+            new UpdateDrafted(draft.Owner, said, draft.FirstPublished?.ToUniversalTime(), now, source, OfMember: facts.IsOfMember ? true : null),
+            .. Invitations(draft.Invite, draft.InviteMembers),
+        ];
 
         if (draft.PublishAt is { } moment)
         {
@@ -169,18 +162,20 @@ internal sealed partial record Update
         ReplacedAttachments? replaced = null)
     {
         if ((ForOwner(who) ?? UpdateContentRules.Check(content, change.RequiresBody) ?? CheckMembers(said)
-            ?? CheckAudience(said) ?? CheckRedacted(change, said) ?? facts.Check(who.By)) is { } refusal)
+            ?? CheckNetworks(said) ?? CheckAudience(said) ?? CheckRedacted(change, said) ?? facts.Check(who.By)) is { } refusal)
         {
             return refusal;
         }
 
         var invite = (change.Invite ?? []).Distinct().Where(it => Others.All(other => other.Id != it)).ToImmutableArray();
-        if (invite.Contains(Owner))
+        var members = change.InviteMembers.RemoveAll(it => Others.Of(it) is not null);
+        UpdateEvent[] invited = [.. Invitations(invite, members)];
+        if (invite.Contains(Owner) || members.Contains(Owner))
         {
             return UpdateRefusals.OwnerInvited;
         }
 
-        if (Imported is not null && !invite.IsEmpty)
+        if (Imported is not null && invited.Length > 0)
         {
             return UpdateRefusals.ImportedNotJoint;
         }
@@ -188,7 +183,6 @@ internal sealed partial record Update
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
         UpdateEvent[] written = said.Equals(Said) ? []
             : [State == UpdateState.Published ? new UpdateRevised(Revision + 1, said, now, Kind: kind) : new UpdateEdited(said, Kind: kind)];
-        UpdateEvent[] invited = invite.IsEmpty ? [] : [new CentresInvited(invite)];
         UpdateEvent[] erased = replaced is null || replaced.Attached.IsEmpty ? []
             : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
         return (State, Events: ImmutableArray.Create([.. written, .. invited, .. erased])) switch
@@ -291,7 +285,7 @@ internal sealed partial record Update
         .. Said.Picture == before.Said.Picture ? [] : new[] { "picture" },
         .. Said.AllFiles.SequenceEqual(before.Said.AllFiles) ? Said.Attached == before.Said.Attached ? [] : new[] { "media" } : new[] { "files" },
         .. Said.Material == before.Said.Material ? [] : new[] { "material" },
-        .. Others.Except(before.Others).Select(it => $"centres.{it.Id}"),
+        .. Others.Except(before.Others).Select(it => it.IsMember ? $"members.{it.Id}" : $"centres.{it.Id}"),
         .. State == before.State ? [] : new[] { "state" },
         .. PublishAt == before.PublishAt ? [] : new[] { "publishAt" },
         .. Redactions.Length == before.Redactions.Length ? [] : new[] { "redactions" },
@@ -301,7 +295,8 @@ internal sealed partial record Update
     {
         UpdateDrafted it =>
             this with { State = UpdateState.Draft, Owner = it.Owner, Said = it.Said, Writings = 1, Revision = 1, Created = it.At,
-            FirstPublished = it.FirstPublished, Source = it.Source, Imported = it.Imported, HadFiles = !it.Said.AllFiles.IsEmpty },
+            FirstPublished = it.FirstPublished, Source = it.Source, Imported = it.Imported, HadFiles = !it.Said.AllFiles.IsEmpty,
+            IsOfMember = it.OfMember is true },
         UpdateEdited it =>
             Saying(it.Said, it.Kind) with { Imported = it.Imported ?? SaidAtSource(it.AtSource, it.Said) },
         UpdateRevised it =>
@@ -309,11 +304,12 @@ internal sealed partial record Update
         CentresInvited it => this with
         {
             State = State == UpdateState.Draft ? UpdateState.Inviting : State,
-            Others = Others.Invite(it.Centres),
+            Others = Others.Invite(it.Centres, it.AreMembers is true),
         },
         ConsentGiven it => With(it),
         InvitationTakenBack it => With(it),
         AnswersRead it => With(it),
+        UpdateNetworkRemoved it => With(it),
         TextsRedacted { OfAnswers: true } it => this with { Comments = Comments.RemoveAll(other => it.Hashes.Contains(other.Hash)) },
         TextsRedacted { OfDrafts: true } it => this with { ErasedDrafts = ErasedDrafts.AddRange(it.Hashes) },
         UpdatePublished it => this with { State = UpdateState.Published, Published = it.Published, PublishAt = null, Missed = null },

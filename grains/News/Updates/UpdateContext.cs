@@ -11,6 +11,15 @@ namespace NetworkBackend.Updates;
 /// <param name="NotNetworks">The named networks that do not exist.</param>
 internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<NetworkId> NotNetworks)
 {
+    /// <summary>True if the owner is a member organisation.</summary>
+    public bool IsOfMember { get; init; }
+
+    /// <summary>True if one of the named networks does not let members publish.</summary>
+    public bool IsForCentresOnly { get; init; }
+
+    /// <summary>True if an organisation that is invited as a member is none.</summary>
+    public bool LacksMember { get; init; }
+
     /// <summary>The named networks that have ended.</summary>
     public ImmutableArray<NetworkId> Closed { get; init; } = [];
 
@@ -27,10 +36,12 @@ internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, 
     public Refusal? Check(Caller by) =>
         !NotCentres.IsEmpty ? UpdateRefusals.NotCentres(string.Join(", ", NotCentres))
         : !NotNetworks.IsEmpty ? UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks))
+        : LacksMember ? MemberRefusals.NotInvitable
         : LacksPicture ? UpdateRefusals.NoSuchPicture
         : LacksFile ? UpdateRefusals.NoSuchFile
         : by.IsOperator ? null
         : !Closed.IsEmpty ? UpdateRefusals.NetworkClosed(string.Join(", ", Closed))
         : !Foreign.IsEmpty ? UpdateRefusals.NotAMember(string.Join(", ", Foreign))
+        : IsOfMember && IsForCentresOnly ? NetworkRefusals.CentresOnly
         : null;
 }

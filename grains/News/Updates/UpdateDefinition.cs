@@ -6,6 +6,7 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
@@ -52,6 +53,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
         TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
         TextsRedacted it => $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
+        UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
         UpdateMerged it => $"merged the update {id} with the update {it.Into}",
         UpdateWithdrawn => $"withdrew the update {id}",
         DraftDeleted => $"deleted the draft {id}",
@@ -98,7 +100,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material)
             VALUES ({id}, {it.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
-              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(after.Others)}, {JournalJson.Write(after.Said.Topics)},
+              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember))}, {JournalJson.Write(after.Said.Topics)},
               {JournalJson.Write(after.Said.Tags)}, {JournalJson.Write(after.Said.Networks)}, {(after.IsForMembers ? "members" : "public")},
               {JournalJson.Write(after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null)))}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
               {after.Said.Attached}, {(after.Said.Material is { } material ? JournalJson.Write(material) : null)})
@@ -167,7 +169,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         Dated = of.Dated,
         Texts = [.. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, null, null))],
         Files = of.Said.AllFiles,
-        Centres = [of.Owner, .. of.Accepted],
+        Centres = [.. of.Centres],
+        Members = [.. of.Members],
         Networks = of.Said.Networks,
         Topics = of.Said.Topics,
         Tags = of.Said.Tags,

@@ -27,6 +27,7 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(TextsRedacted), "update.redacted")]
 [JsonDerivedType(typeof(DraftDeleted), "update.draft_deleted")]
 [JsonDerivedType(typeof(DraftRestored), "update.draft_restored")]
+[JsonDerivedType(typeof(UpdateNetworkRemoved), "update.network_removed")]
 internal abstract record UpdateEvent;
 
 /// <summary>The content of an update, with the hashes of its texts.</summary>
@@ -71,9 +72,10 @@ internal sealed record ContentHashes(
 /// <param name="At">The time of the event.</param>
 /// <param name="Source">The source from which the text was copied.</param>
 /// <param name="Imported">The origin of an imported update.</param>
+/// <param name="OfMember">True if the owner is a member organisation; null for a centre.</param>
 internal sealed record UpdateDrafted(
     OrganisationId Owner, ContentHashes Said, DateTimeOffset? FirstPublished, DateTimeOffset At, Provenance? Source = null,
-    ImportedFrom? Imported = null) : UpdateEvent;
+    ImportedFrom? Imported = null, bool? OfMember = null) : UpdateEvent;
 
 /// <summary>The origin of an imported update.</summary>
 /// <param name="Source">The feed or website.</param>
@@ -98,7 +100,12 @@ internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, I
 internal sealed record UpdateRevised(
     int Revision, ContentHashes Said, DateTimeOffset At, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent;
 
-internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres) : UpdateEvent;
+internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres, bool? AreMembers = null) : UpdateEvent;
+
+/// <summary>A coordinator removed its network for good.</summary>
+/// <param name="Network">The network.</param>
+/// <param name="CommentHash">The hash of the reason; null for an announcement, whose activity has it.</param>
+internal sealed record UpdateNetworkRemoved(NetworkId Network, string? CommentHash) : UpdateEvent;
 
 /// <param name="Centre">The centre.</param>
 /// <param name="Consent">Its consent.</param>

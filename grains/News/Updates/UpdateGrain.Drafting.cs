@@ -63,6 +63,7 @@ internal sealed partial class UpdateGrain
         var facts = await lookup.Facts(draft.Owner, [draft.Owner, .. draft.Invite], draft.Content.Networks, cancellation) with
         {
             LacksPicture = await lookup.LacksPicture(draft.Owner, draft.Content.Picture, cancellation),
+            LacksMember = await lookup.LacksMember(draft.InviteMembers, cancellation),
             LacksFile = files.Length < draft.Files.Distinct().Count(),
         };
         var (said, stored) = UpdateTexts.Of(draft.Content);

@@ -41,6 +41,7 @@ internal sealed partial class UpdateGrain
         var facts = await lookup.Facts(before.Owner, change.Invite ?? [], networks, cancellation) with
         {
             LacksPicture = await lookup.LacksPicture(before.Owner, change.Picture, cancellation),
+            LacksMember = await lookup.LacksMember(change.InviteMembers, cancellation),
             LacksFile = files?.Length < change.Files?.Distinct().Count(),
         };
         var now = await history.Content(cancellation);

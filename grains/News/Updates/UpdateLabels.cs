@@ -13,12 +13,15 @@ internal static class UpdateLabels
     /// <summary>The kind of label of what at least two centres publish.</summary>
     public const string Joint = "joint";
 
+    /// <summary>The owner has not read why a network was removed.</summary>
+    public const string UnreadRemoval = "removal";
+
     /// <summary>The prefix for the kind of a label that a published update has lost. It says which selections the update has left.</summary>
     public const string Former = "former.";
 
     /// <summary>True for the kinds of labels that selections ask for.</summary>
     public static bool IsSelectable(string kind) =>
-        kind is Criterion.Centre or Criterion.Network or Criterion.Topic or Criterion.Tag or Joint or "material";
+        kind is Criterion.Centre or Criterion.Member or Criterion.Network or Criterion.Topic or Criterion.Tag or Joint or "material";
 
     /// <summary>A criterion in terms of these labels: the kind of an update is that of its material.</summary>
     public static Criterion For(Criterion criterion) => criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
@@ -66,9 +69,10 @@ internal static class UpdateLabels
 
     private static IEnumerable<(string Kind, string Value)> LabelsForAll(Update of) =>
     [
-        ("centre", of.Owner.Value),
-        .. of.Accepted.Select(it => ("centre", it.Value)),
-        .. of.Accepted.Take(1).Select(_ => (Joint, "")),
+        .. of.Centres.Select(it => (Criterion.Centre, it.Value)),
+        .. of.Members.Select(it => (Criterion.Member, it.Value)),
+        .. of.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
+        .. of.HasUnreadRemoval && !of.Readable.IsEmpty ? new[] { (UnreadRemoval, of.Owner.Value) } : [],
         ("party", of.Owner.Value),
         .. of.Others.Select(it => ("party", it.Id.Value)),
         .. of.State is UpdateState.Inviting or UpdateState.Published

@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Journals;
 
@@ -45,6 +46,11 @@ internal sealed class UpdateListQuery
         _where.When($"{dated} >=", filter.From ?? filter.Selection.From);
         _where.When($"{dated} <", filter.To ?? filter.Selection.To);
         _where.When($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
+
+        if (filter.Owner is null && !labels.Any(it => it.AdmitsMembers))
+        {
+            RequireCentre(visible == Visibility.Public ? null : by.Organisation);
+        }
 
         var most = _where.Value((long)limit);
         var pages = Array.ConvertAll(sources, it => $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}");
@@ -145,5 +151,15 @@ internal sealed class UpdateListQuery
         }
 
         _where.Add($"({string.Join(" OR ", readable)})");
+    }
+
+    /// <summary>Leaves out what no centre stands behind, unless the caller's organisation owns it or was invited.</summary>
+    private void RequireCentre(OrganisationId? caller)
+    {
+        var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.Value(own.Value)})" : "";
+        _where.Add($"""
+            (NOT EXISTS (SELECT 1 FROM member_row o WHERE o.id = u.owner)
+                OR EXISTS (SELECT 1 FROM update_label b WHERE b.update_id = u.id AND (b.kind = 'centre' {orParty})))
+            """);
     }
 }

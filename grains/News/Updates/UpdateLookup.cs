@@ -16,8 +16,12 @@ internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
     {
         var notCentres = centres.IsEmpty ? [] : await grains.CentreQueries.Missing([.. centres.Distinct()], cancellation);
         var standings = networks.IsEmpty ? [] : await grains.NetworkQueries.Standings([.. networks.Distinct()], owner, cancellation);
-        return new(notCentres, [.. standings.Where(it => !it.Exists).Select(it => it.Id)])
+        var mayBeMember = owner != default && (notCentres.Contains(owner) || !networks.IsEmpty);
+        var members = mayBeMember ? await grains.MembersAmong([owner], cancellation) : [];
+        return new(notCentres.RemoveRange(members), [.. standings.Where(it => !it.Exists).Select(it => it.Id)])
         {
+            IsOfMember = !members.IsEmpty,
+            IsForCentresOnly = standings.Any(it => !it.MembersPublish),
             Closed = [.. standings.Where(it => it.IsClosed).Select(it => it.Id)],
             Foreign = [.. standings.Where(it => !it.IsMember).Select(it => it.Id)],
         };
@@ -38,4 +42,8 @@ internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
     public async Task<UpdateViewer> Look(Update it, Caller by, CancellationToken cancellation) =>
         new(by, it.IsForMembers && !it.Concerns(by) && by.MayReadUpdates() && by is { Organisation: { } organisation, Role: >= Role.Reader }
             && await grains.NetworkQueries.IsMember(it.Said.Networks, organisation, cancellation));
+
+    /// <summary>True if one of the organisations is no member organisation.</summary>
+    public async Task<bool> LacksMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>
+        invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
 }

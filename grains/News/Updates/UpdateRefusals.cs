@@ -95,10 +95,11 @@ internal static class UpdateRefusals
     public static Refusal BackdatingNotAllowed { get; } = new(
         RefusalKind.Forbidden, "update.backdating", "Only operators can import earlier publications. Leave the date out.");
     public static Refusal OwnerNotACentre { get; } = new(
-        RefusalKind.Invalid, "update.owner_not_a_centre", "The owner must be a centre. `/v1/centres` lists the centres.");
+        RefusalKind.Invalid, "update.owner_not_a_centre",
+        "The owner must be a centre, or a member that names one of its networks in `networks`.");
 
     public static Refusal NotCentres(string ids) => new(
-        RefusalKind.Invalid, "update.not_a_centre", $"Only centres can be invited; `/v1/centres` lists them. These are not centres: {ids}.");
+        RefusalKind.Invalid, "update.not_a_centre", $"`inviteCentres` takes centres, and `inviteMembers` members. These are not centres: {ids}.");
 
     public static Refusal TextStillStands(string languages) => new(
         RefusalKind.Conflict, "update.text_still_stands",

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 
@@ -21,7 +22,7 @@ internal static class UpdateViews
             Revision: it.Revision,
             Content: it.State == UpdateState.Merged && !isFull ? new([], [], [], [], it.Said.Audience) : await texts.Content(stream, it.Said, cancellation),
             Redactions: await Redactions(it, stream, texts, cancellation),
-            Centres: (isFull ? await Answers(it, by, stream, texts, cancellation) : it.Others).Shown(it.Owner, isFull),
+            Centres: (isFull ? await Answers(it, by, stream, texts, cancellation) : it.Others).WithOwner(it.Owner, it.IsOfMember).Shown(it.Owner, isFull),
             Created: it.Created,
             PublishAt: isFull ? it.PublishAt : null,
             Missed: isFull ? it.Missed : null,
@@ -35,6 +36,7 @@ internal static class UpdateViews
             MergedInto: it.MergedInto)
         {
             Unconfirmed = isFull ? it.Unconfirmed : [],
+            Removals = isFull && by.MayReadFor(it.Owner) ? await Removals(it, stream, texts, cancellation) : [],
             Unread = isFull ? it.Unread : [],
             Answered = by.MayReadFor(it.Owner) && isFull ? it.Answered : [],
         };
@@ -63,5 +65,18 @@ internal static class UpdateViews
         }
 
         return redactions.ToImmutable();
+    }
+
+    private static async Task<ImmutableArray<NetworkRemoval>> Removals(
+        Update update, string stream, UpdateTexts texts, CancellationToken cancellation)
+    {
+        List<NetworkRemoval> removals = [];
+        foreach (var network in update.RemovedFrom)
+        {
+            var hash = update.Comments.FirstOrDefault(it => it.Removed == network)?.Hash;
+            removals.Add(new(network, hash is null ? null : await texts.Body(stream, hash, cancellation)));
+        }
+
+        return [.. removals];
     }
 }

@@ -2,20 +2,26 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Changes;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Members;
 
 /// <summary>The events of a member organisation. Their names are stored in the journal permanently.</summary>
 [JsonDerivedType(typeof(MemberCreated), "member.created")]
 [JsonDerivedType(typeof(MemberChanged), "member.changed")]
+[JsonDerivedType(typeof(MemberRedacted), "member.redacted")]
 internal abstract record MemberEvent;
 
 internal sealed record MemberCreated(MemberProfile Profile) : MemberEvent;
 
 internal sealed record MemberChanged(MemberProfile Profile) : MemberEvent;
+
+/// <summary>The texts of earlier profiles were erased.</summary>
+internal sealed record MemberRedacted(ImmutableArray<string> Hashes) : MemberEvent;
 
 /// <summary>The state of a member organisation.</summary>
 internal sealed record Member
@@ -40,6 +46,7 @@ internal sealed record Member
         _ when profile is { Municipality: null, MunicipalityFrom: not null } or { Municipality: null, MunicipalityTo: not null } =>
             MemberRefusals.NoMunicipality,
         _ when profile.MunicipalityTo < profile.MunicipalityFrom => MemberRefusals.MunicipalityEndsBeforeItBegins,
+        _ when profile.Site is { } site && !HttpUrl.Is(site) => MemberRefusals.NotASite,
         null => new MemberCreated(profile),
         { } now when now == profile => Decision.AlreadySo,
         _ => new MemberChanged(profile),
@@ -104,6 +111,11 @@ internal static class MemberRefusals
         RefusalKind.Invalid, "member.no_municipality", "The dates need a municipality number. Give it in `municipality`, or leave the dates out.");
     public static Refusal MunicipalityEndsBeforeItBegins { get; } = new(
         RefusalKind.Invalid, "member.municipality_dates", "The last day of the municipality number is before the first one. Correct the dates.");
+
+    public static Refusal NotASite { get; } = new(RefusalKind.Invalid, "member.site", "Give an http or https URL in `site`.");
+
+    public static Refusal NotInvitable { get; } = new(
+        RefusalKind.Invalid, "member.unknown", "`inviteMembers` takes only the ids that `/v1/members` lists. Centres have their own field.");
 }
 
 internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEvent>
@@ -116,6 +128,10 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public ImmutableArray<string> Tables { get; } = ["organisation", "organisation_number", "member_row", "network_count", "change"];
 
+    public ImmutableArray<string> Writing { get; } = ["member.created", "member.changed"];
+
+    public EventTexts Texts { get; } = EventTexts.At([.. MemberProfileFields.All.ErasablePaths("profile")]);
+
     public int SnapshotForm => 1;
 
     public Member With(Member state, MemberEvent change) => state.With(change);
@@ -124,8 +140,16 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
     {
         MemberCreated => $"created the member organisation {id}",
         MemberChanged => $"changed the profile of the member organisation {id}",
+        MemberRedacted => $"erased the texts of earlier profiles of the member organisation {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
+
+    /// <summary>The erased texts read as empty ones, so the profile is recorded anew without them.</summary>
+    public IEnumerable<MemberEvent> ErasedAgain(RepeatedErasure<Member, MemberEvent> erased) =>
+    [
+        new MemberRedacted(erased.Hashes),
+        new MemberChanged(MemberProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
+    ];
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Member, MemberEvent> it) => [new(it.Id)];
 
@@ -139,7 +163,8 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile
             """),
         .. it.Before.Profile is { Kind: var kind } && kind != it.After.Profile.Kind ? NetworkCounts.IsOfKind(it.Id, kind, it.After.Profile.Kind) : [],
-        PublicChanges.Of(it.Change is MemberCreated ? "member.created" : "member.changed", "member", it.Id, it.Version, it.At),
+        .. it.Change is MemberRedacted ? ImmutableArray<Statement>.Empty
+            : [PublicChanges.Of(EventJson<MemberEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
     ];
 
     private static IEnumerable<Statement> Number(AppliedEvent<Member, MemberEvent> it) =>

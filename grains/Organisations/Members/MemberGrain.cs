@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Members;
@@ -15,14 +16,28 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal) : Event
     public async Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation)
     {
         var bare = profile with { OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null };
-        return (await Record(
-            command, it => it.Put(command.By, Id, bare).Unless(MemberProfileFields.All.Check(bare, it.Profile)), AppendExtras.None, cancellation)).Select(View);
+        var outcome = await RecordAndErase(
+            command, Decide, (_, events) => EraseReplaced(events, cancellation), it => it, cancellation);
+        return outcome.Select(View);
+
+        Decision<MemberEvent> Decide(Member member)
+        {
+            var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile);
+            return member.Put(command.By, Id, whole).Unless(MemberProfileFields.All.Check(whole, member.Profile));
+        }
     }
 
     public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } it ? View(it) : MemberRefusals.NotFound;
 
     private MemberView View(Versioned<Member> of) => new(Id, of.Version, of.State.Profile!);
+
+    private async Task<ErasurePlan<MemberEvent>> EraseReplaced(ImmutableArray<MemberEvent> events, CancellationToken cancellation)
+    {
+        var replaced = await ErasedTexts.Replaced(Journal, events, _ => true, cancellation);
+        ImmutableArray<MemberEvent> redactions = replaced.IsEmpty ? [] : [new MemberRedacted(replaced)];
+        return new(redactions, ErasedTexts.Of(Journal.Stream, replaced));
+    }
 }
 
 [GrainType("member-queries"), StatelessWorker, Reentrant]

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Members;
@@ -12,4 +13,12 @@ internal static class Organisations
     /// <summary>True if a centre or a member has this id.</summary>
     public static async Task<bool> HasOrganisation(this IGrainFactory grains, OrganisationId id, CancellationToken cancellation) =>
         (await grains.Centre(id).Get(cancellation)).Succeeded || (await grains.Member(id).Get(cancellation)).Succeeded;
+
+    /// <summary>Those of the ids that belong to member organisations.</summary>
+    public static async Task<ImmutableArray<OrganisationId>> MembersAmong(
+        this IGrainFactory grains, ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
+    {
+        var notCentres = ids.IsEmpty ? [] : await grains.CentreQueries.Missing([.. ids.Distinct()], cancellation);
+        return notCentres.IsEmpty ? [] : notCentres.RemoveRange(await grains.MemberQueries.Missing(notCentres, cancellation));
+    }
 }

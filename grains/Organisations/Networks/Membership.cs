@@ -39,7 +39,7 @@ internal sealed record Membership
 {
     public static Membership None { get; } = new();
 
-    public static ImmutableArray<string> Roles { get; } = ["coordinator", "member", "observer", "supporter"];
+    public static ImmutableArray<string> Roles => MembershipView.Roles;
 
     public MembershipState State { get; init; }
     public string Role { get; init; } = "member";
@@ -111,6 +111,9 @@ internal sealed record Membership
         _ when Role == role => new MembershipAgreed(since ?? today),
         _ => ImmutableArray.Create<MembershipEvent>(new MembershipRoleChanged(role), new MembershipAgreed(since ?? today)),
     };
+
+    public Decision<MembershipEvent> ChangeRole(MembershipContext facts, string role, DateOnly today) =>
+        Sync(facts, role, since: null, today).Unless(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
     public Decision<MembershipEvent> Leave(MembershipContext facts, DateOnly today) => State switch
     {

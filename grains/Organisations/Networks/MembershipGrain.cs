@@ -15,6 +15,8 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
     private OrganisationId Member => new(IdText.Split('/')[1]);
 
+    private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
+
     public Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation) =>
         Record(command, (it, facts) => it.Invite(facts, role), cancellation);
 
@@ -22,14 +24,14 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         Record(command, (it, facts) => it.Apply(facts, role), cancellation);
 
     public Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Accept(facts, since, Oslo.DayOf(clock.GetUtcNow())), cancellation);
+        Record(command, (it, facts) => it.Accept(facts, since, Today), cancellation);
 
     public async Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation)
     {
         var facts = await Facts(command.By, cancellation);
         var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
         var outcome = await Record(
-            command, it => it.Sync(facts, role, since, Oslo.DayOf(clock.GetUtcNow())).UnlessClosed(closed, Joining), AppendExtras.Silent, cancellation);
+            command, it => it.Sync(facts, role, since, Today).UnlessClosed(closed, Joining), AppendExtras.Silent, cancellation);
         var (result, then) = outcome switch
         {
             { Succeeded: false } => (SyncResult.Refused, Journal.Durable.State),
@@ -40,7 +42,31 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     }
 
     public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
-        Record(command, (it, facts) => it.Leave(facts, Oslo.DayOf(clock.GetUtcNow())), cancellation);
+        Record(command, (it, facts) => it.Leave(facts, Today), cancellation);
+
+    public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
+        Record(command, (it, facts) => KeepCoordinator(it, it.Leave(facts, Today)), cancellation);
+
+    public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
+        Record(command, (it, facts) => KeepCoordinator(it, it.ChangeRole(facts, role, Today)), cancellation);
+
+    /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
+    private Decision<MembershipEvent> KeepCoordinator(Membership before, Decision<MembershipEvent> decision)
+    {
+        if (decision.Events.IsEmpty || before is not { State: MembershipState.Active, Role: MembershipView.Coordinator })
+        {
+            return decision;
+        }
+
+        var anotherStays = Statement.Of(
+            $"""
+            UPDATE membership_row SET role = role
+            WHERE network = {Network.Value} AND state = 'active' AND role = 'coordinator' AND member <> {Member.Value}
+                AND member NOT IN (SELECT id FROM centre_row WHERE closing IS NOT NULL)
+            """,
+            "membership.last_coordinator");
+        return decision with { Personal = [anotherStays] };
+    }
 
     private async Task<Outcome<MembershipView>> Record(
         Command command, Func<Membership, MembershipContext, Decision<MembershipEvent>> decide, CancellationToken cancellation)
@@ -69,9 +95,10 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
 
     private async Task<MembershipContext> Facts(Caller by, CancellationToken cancellation)
     {
-        var network = await GrainFactory.Network(Network).Get(cancellation);
+        // Not from the network's grain, which may be waiting for this one.
+        var network = (await GrainFactory.NetworkQueries.Standings([Network], Member, cancellation))[0];
         var exists = await GrainFactory.HasOrganisation(Member, cancellation);
         var speaks = await GrainFactory.MayActFor(by, Network, cancellation);
-        return new(network.Succeeded, network.Value?.IsClosed ?? false, exists, speaks, by.MayLead(Member), by.IsOperator);
+        return new(network.Exists, network.IsClosed, exists, speaks, by.MayLead(Member), by.IsOperator);
     }
 }

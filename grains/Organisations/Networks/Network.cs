@@ -14,11 +14,23 @@ namespace NetworkBackend.Networks;
 /// <summary>The events of a network. Their names are stored in the journal permanently.</summary>
 [JsonDerivedType(typeof(NetworkCreated), "network.created")]
 [JsonDerivedType(typeof(NetworkChanged), "network.changed")]
+[JsonDerivedType(typeof(NetworkRedacted), "network.redacted")]
 internal abstract record NetworkEvent;
 
-internal sealed record NetworkCreated(NetworkProfile Profile) : NetworkEvent;
+/// <param name="Profile">Its profile.</param>
+/// <param name="Founder">The organisation that becomes its coordinator; null if an operator created it.</param>
+internal sealed record NetworkCreated(NetworkProfile Profile, OrganisationId? Founder = null) : NetworkEvent;
 
 internal sealed record NetworkChanged(NetworkProfile Profile) : NetworkEvent;
+
+/// <summary>The texts of earlier profiles were erased.</summary>
+internal sealed record NetworkRedacted(ImmutableArray<string> Hashes) : NetworkEvent;
+
+/// <summary>Facts that a network needs to decide on a leader's request.</summary>
+/// <param name="Today">The day in Norway.</param>
+/// <param name="Coordinates">The caller leads one of its coordinators.</param>
+/// <param name="IsNameTaken">Another network or an organisation has the requested name.</param>
+internal readonly record struct NetworkContext(DateOnly Today, bool Coordinates, bool IsNameTaken);
 
 /// <summary>The state of a network.</summary>
 internal sealed record Network
@@ -27,35 +39,91 @@ internal sealed record Network
 
     public NetworkProfile? Profile { get; init; }
 
-    public Decision<NetworkEvent> Put(Caller by, NetworkProfile profile) => Profile switch
+    public OrganisationId? Founder { get; init; }
+
+    public Decision<NetworkEvent> Put(Caller by, NetworkProfile sent, NetworkContext facts = default)
     {
-        _ when !by.IsOperator => NetworkRefusals.NotTheOperator,
-        _ when string.IsNullOrWhiteSpace(profile.Name) => NetworkRefusals.NoName,
-        _ when profile is { From: { } from, To: { } to } && to < from => NetworkRefusals.EndsBeforeItBegins,
-        _ when profile is { Kind: NetworkKind.Learning, To: null } => NetworkRefusals.NoEnd,
-        null => new NetworkCreated(profile),
-        { } now when now == profile => Decision.AlreadySo,
-        _ => new NetworkChanged(profile),
-    };
+        var membersPublish = sent.MembersPublish ?? Profile?.MembersPublish;
+        var profile = NetworkProfileFields.All.KeepOmitted(sent, Profile) with
+        {
+            // Stored as earlier releases did, so that sending their profile back changes nothing.
+            MembersPublish = membersPublish is true ? true : null,
+        };
+        return Profile switch
+        {
+            _ when !by.IsOperator && CheckLeader(by, profile, facts) is { } refusal => refusal,
+            _ when string.IsNullOrWhiteSpace(profile.Name) => NetworkRefusals.NoName,
+            _ when profile.To < profile.From => NetworkRefusals.EndsBeforeItBegins,
+            _ when profile is { Kind: NetworkKind.Learning, To: null } => NetworkRefusals.NoEnd,
+            _ when NetworkProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
+            null => new NetworkCreated(profile, by.IsOperator ? null : by.Organisation),
+            { } now when now == profile => Decision.AlreadySo,
+            _ => new NetworkChanged(profile),
+        };
+    }
+
+    /// <summary>True if the network would get another name, and not just another spelling.</summary>
+    public bool IsRenamedBy(NetworkProfile profile) =>
+        Profile is null || NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(profile.Name);
 
     public Network With(NetworkEvent change) => change switch
     {
-        NetworkCreated it => this with { Profile = it.Profile },
+        NetworkCreated it => this with { Profile = it.Profile, Founder = it.Founder },
         NetworkChanged it => this with { Profile = it.Profile },
         _ => this,
     };
+
+    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext facts) => Profile switch
+    {
+        null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
+        { } now when !facts.Coordinates || NeedsOperator(now, profile, facts.Today) => NetworkRefusals.NotTheOperator,
+        _ when facts.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
+
+        // A mistyped year would close the network, and its leader could not undo that.
+        _ when profile.To < facts.Today => NetworkRefusals.EndsInThePast,
+        _ => null,
+    };
+
+    private static bool NeedsOperator(NetworkProfile now, NetworkProfile next, DateOnly today)
+    {
+        var isClosed = now.To < today;
+        var changesPeriod = now.From != next.From || now.To != next.To;
+        return isClosed || now.Kind != next.Kind || (now.Kind == NetworkKind.National && changesPeriod);
+    }
 }
 
 /// <summary>The refusals for networks. Their codes are public and never change.</summary>
 internal static class NetworkRefusals
 {
     public static Refusal NotFound { get; } = new(
-        RefusalKind.NotFound, "network.not_found", "No network has this id. `/v1/networks` lists the networks. Operators create new ones.");
+        RefusalKind.NotFound, "network.not_found", "No network has this id. `/v1/networks` lists the networks.");
     public static Refusal NotTheOperator { get; } = new(
-        RefusalKind.Forbidden, "network.not_operator", "Only operators can create networks and change their profiles. Ask one.");
+        RefusalKind.Forbidden, "network.not_operator",
+        "Leaders start regional and learning networks, and leaders of coordinators change them. Ask an operator to "
+        + "create the national network, to change its period or a network's `kind`, or to reopen a network.");
     public static Refusal NoName { get; } = new(RefusalKind.Invalid, "network.no_name", "Give the network a name.");
     public static Refusal EndsBeforeItBegins { get; } = new(RefusalKind.Invalid, "network.dates", "The last day is before the first one. Correct the dates.");
     public static Refusal NoEnd { get; } = new(RefusalKind.Invalid, "network.no_end", "A learning network needs a last day. Give it in `to`.");
+
+    public static Refusal NameTaken { get; } = new(
+        RefusalKind.Conflict, "network.name_taken", "Another network or an organisation has this name. Choose another one.");
+
+    public static Refusal EndsInThePast { get; } = new(
+        RefusalKind.Invalid, "network.ends_in_the_past", "The last day has passed. Give today or a later day in `to`.");
+
+    public static Refusal CentresOnly { get; } = new(
+        RefusalKind.Forbidden, "network.centres_only",
+        "Only centres can own new items in this network. Ask its coordinator to switch `membersPublish` on.");
+
+    public static Refusal Removed { get; } = new(
+        RefusalKind.Conflict, "network.removed",
+        "A coordinator has removed the network from this item for good. Leave the network out.");
+
+    public static Refusal NoSuchItem { get; } = new(
+        RefusalKind.NotFound, "network.no_such_item", "The network has no published item with this id. Check both ids.");
+
+    public static Refusal NoReason { get; } = new(
+        RefusalKind.Invalid, "network.no_reason", "Tell the item's owner why, in `reason`.");
 }
 
 internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkEvent>
@@ -68,7 +136,15 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public ImmutableArray<string> Tables { get; } = ["network_row", "change", SearchDocument.Table];
 
+    public ImmutableArray<string> Writing { get; } = ["network.created", "network.changed"];
+
+    public EventTexts Texts { get; } = EventTexts.At([.. NetworkProfileFields.All.ErasablePaths("profile")]);
+
     public int SnapshotForm => 1;
+
+    public bool HasOutbox => true;
+
+    public string? MessageFor(Network before, Network after) => before.Founder == after.Founder ? null : "{}";
 
     public Network With(Network state, NetworkEvent change) => state.With(change);
 
@@ -76,18 +152,28 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
     {
         NetworkCreated => $"created the network {id}",
         NetworkChanged => $"changed the profile of the network {id}",
+        NetworkRedacted => $"erased the texts of earlier profiles of the network {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
+
+    /// <summary>The erased texts read as empty ones, so the profile is recorded anew without them.</summary>
+    public IEnumerable<NetworkEvent> ErasedAgain(RepeatedErasure<Network, NetworkEvent> erased) =>
+    [
+        new NetworkRedacted(erased.Hashes),
+        new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
+    ];
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> it) => [];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> it) =>
     [
         Statement.Of($"""
-            INSERT INTO network_row (id, version, profile) VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile
+            INSERT INTO network_row (id, version, profile, name_key)
+            VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(it.After.Profile!.Name)})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key
             """),
-        PublicChanges.Of(it.Change is NetworkCreated ? "network.created" : "network.changed", "network", it.Id, it.Version, it.At),
+        .. it.Change is NetworkRedacted ? ImmutableArray<Statement>.Empty
+            : [PublicChanges.Of(EventJson<NetworkEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
         .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];
 

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Networks;
 
@@ -28,4 +30,16 @@ internal static class NetworkAuthority
     /// <summary>The open national networks. Usually there is one.</summary>
     public static async Task<ImmutableArray<NetworkView>> National(this IGrainFactory grains, CancellationToken cancellation) =>
         [.. (await grains.NetworkQueries.List(null, MostNetworks, cancellation)).Where(it => it is { Profile.Kind: NetworkKind.National, IsClosed: false })];
+
+    /// <summary>Refuses a removal without a reason, or by somebody who does not act for the network.</summary>
+    public static async Task<Refusal?> CheckRemoval(
+        this IGrainFactory grains, Caller by, NetworkRemoval removal, CancellationToken cancellation)
+    {
+        if (!await grains.MayActFor(by, removal.Network, cancellation))
+        {
+            return MembershipRefusals.NotForTheNetwork;
+        }
+
+        return string.IsNullOrWhiteSpace(removal.Reason) ? NetworkRefusals.NoReason : NetworkRemovalFields.All.Check(removal);
+    }
 }

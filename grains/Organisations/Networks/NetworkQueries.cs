@@ -76,7 +76,13 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation);
         var joined = await Joined(ids, organisation, cancellation);
         var known = views.ToDictionary(it => it.Id);
-        return [.. ids.Select(id => new NetworkStanding(id, known.ContainsKey(id), known.GetValueOrDefault(id)?.IsClosed ?? false, joined.Contains(id.Value)))];
+        return
+        [
+            .. from id in ids
+               let network = known.GetValueOrDefault(id)
+               select new NetworkStanding(
+                   id, network is not null, network?.IsClosed is true, joined.Contains(id.Value), network?.Profile.MembersPublish is true),
+        ];
     }
 
     public async Task<bool> IsMember(ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation) =>
@@ -90,6 +96,26 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             """,
             row => row.Text("member"),
             cancellation)).IsEmpty;
+
+    public Task<ImmutableArray<MembershipView>> MembershipsOf(OrganisationId organisation, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT network, version, membership FROM membership_row WHERE member = {organisation.Value} ORDER BY network",
+            row => JournalJson.Read<Membership>(row.Text("membership")).View(new(row.Text("network")), organisation, row.Long("version")),
+            cancellation);
+
+    public async Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation)
+    {
+        var joined = await readModel.Query(
+            $"""
+            SELECT n.id AS id, n.version AS version, n.profile AS profile
+            FROM membership_row m JOIN network_row n ON n.id = m.network
+            WHERE m.member = {organisation.Value} AND m.state = 'active' ORDER BY n.id
+            """,
+            row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
+            cancellation);
+        var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
+        return [.. joined.Where(it => !it.IsClosed && (isCentre || it.Profile.MembersPublish is true)).Select(it => it.Id)];
+    }
 
     /// <summary>
     /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its other memberships cost nothing.

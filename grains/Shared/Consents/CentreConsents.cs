@@ -4,15 +4,15 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Shared.Consents;
 
-/// <summary>The centres that were asked to stand behind something together with its owner, and what they answered.</summary>
+/// <summary>The centres and members that were asked to stand behind something together with its owner, and what they answered.</summary>
 internal static class CentreConsents
 {
     extension(ImmutableArray<CentreConsent> others)
     {
-        /// <summary>The centres that accepted.</summary>
+        /// <summary>The organisations that accepted.</summary>
         public IEnumerable<OrganisationId> Accepted => others.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id);
 
-        /// <summary>The centres that accepted, and those that have not answered yet.</summary>
+        /// <summary>The organisations that accepted, and those that have not answered yet.</summary>
         public IEnumerable<OrganisationId> Parties =>
             others.Where(it => it.Consent is ConsentState.Accepted or ConsentState.Invited).Select(it => it.Id);
 
@@ -20,15 +20,26 @@ internal static class CentreConsents
         public ConsentState? Of(OrganisationId centre) => others.FirstOrDefault(it => it.Id == centre)?.Consent;
 
         /// <summary>After an invitation. A centre that had answered is asked anew.</summary>
-        public ImmutableArray<CentreConsent> Invite(ImmutableArray<OrganisationId> centres) =>
-            [.. others.Where(it => !centres.Contains(it.Id)), .. centres.Select(it => new CentreConsent(it, ConsentState.Invited))];
+        public ImmutableArray<CentreConsent> Invite(ImmutableArray<OrganisationId> centres, bool areMembers = false) =>
+            [.. others.Where(it => !centres.Contains(it.Id)), .. centres.Select(it => new CentreConsent(it, ConsentState.Invited) { IsMember = areMembers })];
 
         /// <summary>After an answer.</summary>
         public ImmutableArray<CentreConsent> Answer(OrganisationId centre, ConsentState consent) =>
-            [.. others.Select(it => it.Id == centre ? new(centre, consent) : it)];
+            [.. others.Select(it => it.Id == centre ? new(centre, consent) { IsMember = it.IsMember } : it)];
 
         /// <summary>The owner and the others, for readers. Outsiders see only who accepted.</summary>
         public ImmutableArray<CentreConsent> Shown(OrganisationId owner, bool isFull) =>
-            [new(owner, ConsentState.Owner), .. others.Where(it => isFull || it.Consent == ConsentState.Accepted)];
+        [
+            others.FirstOrDefault(it => it.Id == owner) ?? new(owner, ConsentState.Owner),
+            .. others.Where(it => it.Id != owner && (isFull || it.Consent == ConsentState.Accepted)),
+        ];
+
+        /// <summary>For rows and views, which take an owner that is not listed for a centre.</summary>
+        public ImmutableArray<CentreConsent> WithOwner(OrganisationId owner, bool isMember) =>
+            isMember ? [new(owner, ConsentState.Owner) { IsMember = true }, .. others] : others;
+
+        /// <summary>The member organisations that own it or have accepted.</summary>
+        public IEnumerable<OrganisationId> Members =>
+            others.Where(it => it is { IsMember: true, Consent: ConsentState.Owner or ConsentState.Accepted }).Select(it => it.Id);
     }
 }

@@ -38,6 +38,8 @@ internal sealed record SearchDocument
     public ImmutableArray<FileId> Files { get; init; } = [];
 
     public ImmutableArray<OrganisationId> Centres { get; init; } = [];
+
+    public ImmutableArray<OrganisationId> Members { get; init; } = [];
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
     public ImmutableArray<string> Topics { get; init; } = [];
     public ImmutableArray<string> Tags { get; init; } = [];
@@ -88,7 +90,8 @@ internal sealed record SearchDocument
         object?[] values =
         [
             number, Kind.Word(), id, Dated, JournalJson.Write(Texts),
-            JournalJson.Write(new SearchDocumentLabels(Centres, Networks, Topics)), terms, stream,
+            JournalJson.Write(new SearchDocumentLabels(Centres, Networks, Topics, Members)),
+            terms, stream,
             .. Texts.Where(it => it.Hash is not null).Select(it => it.Hash),
         ];
         var hashes = Places(8, values.Length - 8);
@@ -119,6 +122,8 @@ internal sealed record SearchDocument
         SearchLabels.Kind(Kind),
         .. Readers,
         .. Centres.Select(SearchLabels.Centre),
+        .. Members.Select(SearchLabels.Member),
+        .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentre } : [],
         .. Networks.Select(SearchLabels.Network),
         .. Topics.Select(SearchLabels.Topic),
         .. Tags.Select(SearchLabels.Tag),
@@ -134,4 +139,6 @@ internal sealed record SearchDocument
 internal sealed record SearchDocumentText(string? Language, string? Hash, string? Title, string? Text);
 
 /// <summary>The metadata that search results show.</summary>
-internal sealed record SearchDocumentLabels(ImmutableArray<OrganisationId> Centres, ImmutableArray<NetworkId> Networks, ImmutableArray<string> Topics);
+internal sealed record SearchDocumentLabels(
+    ImmutableArray<OrganisationId> Centres, ImmutableArray<NetworkId> Networks, ImmutableArray<string> Topics,
+    ImmutableArray<OrganisationId>? Members = null);

@@ -15,7 +15,14 @@ namespace NetworkBackend.Shared.Search;
 [GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IEnumerable<IConcept> concepts) : Grain, ISearchQueries
 {
-    public async Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation)
+    public Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation) =>
+        Find(by, selection, after, limit, admitsMembers: selection is not { Members: [], Networks: [] }, cancellation);
+
+    public Task<ImmutableArray<FoundThing>> FindAll(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation) =>
+        Find(by, selection, after, limit, admitsMembers: true, cancellation);
+
+    private async Task<ImmutableArray<FoundThing>> Find(
+        Caller by, Selection selection, SearchCursor? after, int limit, bool admitsMembers, CancellationToken cancellation)
     {
         var wanted = SearchCriterion.In(selection.Words ?? "");
         if (wanted.IsEmpty)
@@ -32,7 +39,9 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IE
             {
                 var here = tier;
                 SearchRange range = new(tier == after?.Tier ? after.Number : long.MaxValue, selection.From, selection.To);
-                rows.AddRange(await index.Find(new Clause.All([match, .. filter]), range, limit - rows.Count, row => View(row, here), cancellation));
+                Clause all = new Clause.All([match, .. filter]);
+                var clause = admitsMembers ? all : new Clause.Except(all, new Clause.Term(SearchLabels.WithoutCentre));
+                rows.AddRange(await index.Find(clause, range, limit - rows.Count, row => View(row, here), cancellation));
             }
         }
 
@@ -46,6 +55,7 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IE
         {
             selection.Kinds.Select(it => SearchLabels.Kind(Enum.Parse<ThingKind>(it, ignoreCase: true))),
             selection.Centres.Select(SearchLabels.Centre),
+            selection.Members.Select(SearchLabels.Member),
             selection.Networks.Select(SearchLabels.Network),
             selection.Topics.Select(SearchLabels.Topic),
             selection.Tags.Select(SearchLabels.Tag),
@@ -126,7 +136,7 @@ internal sealed class SearchQueries(IReadModel readModel, ISearchIndex index, IE
             Centres: row.Labels.Centres,
             Networks: row.Labels.Networks,
             Topics: row.Labels.Topics,
-            Place: row.Place);
+            Place: row.Place) { Members = row.Labels.Members ?? [] };
     }
 
     private sealed record FoundRow(

@@ -46,6 +46,11 @@ internal static class SearchLabels
 
     public static string Centre(OrganisationId centre) => SearchTerms.Term('o', centre.Value);
 
+    public static string Member(OrganisationId member) => SearchTerms.Term('o', $"member/{member}");
+
+    /// <summary>Only member organisations stand behind it.</summary>
+    public static string WithoutCentre { get; } = SearchTerms.Term('k', "withoutcentre");
+
     public static string Network(NetworkId network) => SearchTerms.Term('n', network.Value);
 
     public static string Topic(string topic) => SearchTerms.Term('p', topic);

@@ -13,6 +13,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
 {
     public const string Centre = "centre";
     public const string Network = "network";
+    public const string Member = "member";
     public const string Topic = "topic";
     public const string Tag = "tag";
 
@@ -22,12 +23,16 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     /// <summary>True if it asks for a tag that somebody has typed, which can be a person's name.</summary>
     public bool HasFreeTag => Kind == Tag && Values.Any(SuggestedTag.IsFree);
 
+    /// <summary>True if a list with it also has the items that no centre stands behind.</summary>
+    public bool AdmitsMembers => Kind is Member or Network;
+
     /// <summary>The parts that name their labels themselves, the most selective first. <see cref="Selector"/> adds the others.</summary>
     public static IEnumerable<Criterion> NamedBy(Selection selection) => new Criterion[]
     {
         new(Tag, [.. selection.Tags.Select(SuggestedTag.KeyOf).Distinct()]),
         new(Network, [.. selection.Networks.Select(it => it.Value)]),
         new(Centre, [.. selection.Centres.Select(it => it.Value)]),
+        new(Member, [.. selection.Members.Select(it => it.Value)]),
         new(OfKind, selection.Kinds),
         new(Topic, selection.Topics),
     }.Where(it => !it.Values.IsEmpty);

@@ -70,6 +70,7 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     private static IEnumerable<string> TermsOf(Criterion criterion) => criterion.Kind switch
     {
         Criterion.Centre => criterion.Values.Select(it => SearchLabels.Centre(new(it))),
+        Criterion.Member => criterion.Values.Select(it => SearchLabels.Member(new(it))),
         Criterion.Network => criterion.Values.Select(it => SearchLabels.Network(new(it))),
         Criterion.Topic => criterion.Values.Select(SearchLabels.Topic),
         Criterion.Tag => criterion.Values.Select(SearchLabels.Tag),

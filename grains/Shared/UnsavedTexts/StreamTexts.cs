@@ -17,6 +17,8 @@ internal static class StreamTexts
         return stream.Split('/')[0] switch
         {
             "centre" or "hours" => (id, [$"/desk/{id}/senteret%", $"/desk/{id}/apningstider%"]),
+            "member" => (id, [$"/desk/{id}/organisasjonen%"]),
+            "network" => (id, [$"%/nettverk/{id}/rett%"]),
             "page" => (id, [$"%/sider/{id}", $"%/sider/{id}#%", $"%/sider/{id}?%"]),
             "help-words" => ("hjelpeord", ["%/hjelpeord%"]),
             _ => (id, [$"%/{id}%"]),

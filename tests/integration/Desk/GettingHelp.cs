@@ -17,7 +17,7 @@ public class GettingHelp(RunningGateway gateway)
         }
 
         var menu = leader.Page.QuerySelectorAll("header nav a").Where(it => it.TextContent != "Hjelp").ToArray();
-        Assert.Equal(10, menu.Length);
+        Assert.Equal(11, menu.Length);
         foreach (var entry in menu)
         {
             await leader.Open(entry.GetAttribute("href")!);
@@ -51,6 +51,6 @@ public class GettingHelp(RunningGateway gateway)
 
         await partner.Follow("Hjelp");
 
-        Assert.Equal(["oppgaver", "svar", "kolleger", "meg"], partner.Page.QuerySelectorAll("section").Select(it => it.Id));
+        Assert.Equal(["oppgaver", "saker", "nettverk", "svar", "kolleger", "meg"], partner.Page.QuerySelectorAll("section").Select(it => it.Id));
     }
 }

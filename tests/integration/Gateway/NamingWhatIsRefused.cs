@@ -51,7 +51,8 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     [Fact]
     public void names_every_code_somewhere() => Assert.Equal(
         [
-            "activity.no_door_link", "activity.no_message", "auth.link_ended", "desk.other_site", "mail.no_address", "method.not_allowed",
+            "activity.no_door_link", "activity.no_message", "auth.link_ended", "desk.other_site", "mail.no_address", "membership.last_coordinator",
+            "method.not_allowed",
             "request.last_leader", "request.not_leader", "weekly.closed_days", "weekly.exception_past", "weekly.overlap",
         ],
         Explanations.All.Errors.Keys.Except(endpoints.SelectMany(Answered)).Order());

@@ -83,7 +83,7 @@ public class RefusingByRole(RunningGateway gateway)
     [Theory]
     [InlineData("/v1/centres/quite-new", "local", "centre.not_operator")]
     [InlineData("/v1/members/quite-new", "ngo", "member.not_operator")]
-    [InlineData("/v1/networks/quite-new", "regional", "network.not_operator")]
+    [InlineData("/v1/networks/quite-new", "national", "network.not_operator")]
     public async Task lets_only_operators_bring_in_what_is_new(string path, string kind, string code)
     {
         var leader = await gateway.KeyFor(await gateway.Centre(), "leader");

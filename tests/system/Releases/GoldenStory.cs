@@ -12,7 +12,8 @@ internal sealed partial class GoldenStory(HttpClient by)
     private const string Later = "2099-01-01T09:00:00Z";
     private const int Revisions = 105; // a snapshot is kept every hundred events
 
-    private static readonly string[] conditional = ["/publish", "/withdraw", "/confirm", "/open", "/hold", "/report", "/shape", "/merge", "/nedlagt/close", "/nedlagt/reopen"];
+    private static readonly string[] conditional =
+        ["/publish", "/withdraw", "/confirm", "/open", "/hold", "/report", "/shape", "/merge", "/nedlagt/close", "/nedlagt/reopen"];
     private int _sent;
 
     public async Task Tell()
@@ -20,6 +21,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await new Load(by, new Size(8, 6, 12), _ => { }).Run(CancellationToken.None);
         await Profiles();
         await Memberships();
+        await MembersInANetwork();
         await PeopleAndKeys();
         await Consents();
         await RevisedOften();

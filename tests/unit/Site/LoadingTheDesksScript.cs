@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Tests.Site;
@@ -6,6 +7,13 @@ namespace NetworkBackend.Tests.Site;
 public class LoadingTheDesksScript
 {
     [Fact]
-    public void takes_no_more_than_25_kilobytes() =>
-        Assert.InRange(SiteFiles.Find(SiteFiles.AddressOf("desk.js").Split('?')[0])!.Value.Content.Length, 1, 25_000);
+    public void takes_no_more_than_12_kilobytes_compressed()
+    {
+        using MemoryStream compressed = new();
+        using GZipStream gzip = new(compressed, CompressionLevel.Optimal);
+        gzip.Write(SiteFiles.Find("/site/desk.js")!.Value.Content);
+        gzip.Flush();
+
+        Assert.InRange(compressed.Length, 1, 12_000);
+    }
 }

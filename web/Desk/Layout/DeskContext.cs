@@ -32,8 +32,11 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>True if the caller may edit and respond for the organisation.</summary>
     public bool MayEdit => Organisation is { } organisation && By.MayEditFor(organisation);
 
-    /// <summary>True for a centre. Other organisations only participate in responses; they neither publish updates nor organise activities.</summary>
+    /// <summary>True for a centre. Other organisations have no opening hours, offerings or sources.</summary>
     public bool IsCentre => Site.Centres.Any(it => it.Id == Organisation);
+
+    /// <summary>True for a member organisation.</summary>
+    public bool IsMember => Organisation is { } organisation && Site.IsMember(organisation);
 
     /// <summary>The language that the organisation writes in, <c>nb</c> or <c>nn</c>, as its profile says.</summary>
     public string WrittenLanguage => Site.Centres.FirstOrDefault(it => it.Id == Organisation)?.Profile.Language ?? "nb";
@@ -84,8 +87,8 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal IEnumerable<(string Value, string Label)> OtherCentres => Site.Centres.Where(it => it.Id != Organisation)
         .OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, NorwegianOrder.Names).Select(it => (it.Id.Value, it.Profile.Name));
 
-    /// <summary>The organisations that are no centres, as options of a form.</summary>
-    internal IEnumerable<(string Value, string Label)> Partners => Site.Partners.Select(it => (it.Id.Value, it.Name));
+    /// <summary>The other organisations that are no centres, as options of a form.</summary>
+    internal IEnumerable<(string Value, string Label)> Partners => Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
 
     internal CentreContact? ContactOf(OrganisationId? centre) => Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
 

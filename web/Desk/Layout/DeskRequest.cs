@@ -156,6 +156,10 @@ public sealed record DeskRequest(
     public ImmutableArray<OrganisationId> Centres(string name) =>
         [.. At.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && Form[name].Contains(it.Value))];
 
+    /// <summary>Returns the other member organisations that are ticked.</summary>
+    public ImmutableArray<OrganisationId> Members(string name) =>
+        [.. At.Site.Partners.Select(it => it.Id).Where(it => it != Organisation && Form[name].Contains(it.Value))];
+
     /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
     public RegistrantDetails Registrant() => Text("kontakt").Contains('@', StringComparison.Ordinal)
         ? new(Line("navn", RegistrantDetailsLimits.Name), Email("kontakt"), null, null, null)

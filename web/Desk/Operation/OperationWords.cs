@@ -53,9 +53,9 @@ internal static class OperationWords
             "Vil du logge inn att utan passnøkkel, må tenaren startast på nytt med ei ny lenke.",
             "To sign in again without a passkey, the server must be restarted with a new link."];
         public string OtherOrganisationsLead => words[
-            "Kommuner, foreninger og andre som skriver høringssvar sammen med sentrene.",
-            "Kommunar, foreiningar og andre som skriv høyringssvar saman med sentera.",
-            "Municipalities, associations and others who write joint responses with the centres."];
+            "Kommuner, foreninger og andre som er med i nettverk sammen med sentrene.",
+            "Kommunar, foreiningar og andre som er med i nettverk saman med sentera.",
+            "Municipalities, associations and others who take part in networks with the centres."];
         public string WhatKindOfOrganisation => words[
             "Hva slags organisasjon?", "Kva slags organisasjon?", "What kind of organisation?"];
         public string OrganisationNumber => words[

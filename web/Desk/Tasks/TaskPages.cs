@@ -3,6 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
+using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Updates;
@@ -37,6 +38,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 
     /// <summary>The activities that another organiser has changed.</summary>
     public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } = ImmutableDictionary<ActivityId, ActivityView>.Empty;
+
+    /// <summary>The open networks that the organisation is in.</summary>
+    public ImmutableArray<NetworkView> Networks { get; init; } = [];
 }
 
 /// <summary>An organisation's tasks, and the responses that need no page of their own.</summary>
@@ -73,10 +77,18 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         {
             UnreachedAddress = mail.Trouble == MailTrouble.Failed ? mail.Address : null,
             Answers = await Answers(it, tasks.Value, cancellation), Offerings = await Offerings(it, tasks.Value, cancellation),
+            Networks = await Networks(it, cancellation),
             Done = it.Query[DeskResponse.DoneParameter],
             FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
             Reshaped = await Reshaped(it, tasks.Value, cancellation),
         });
+    }
+
+    private async Task<ImmutableArray<NetworkView>> Networks(DeskRequest request, CancellationToken cancellation)
+    {
+        var memberships = await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation);
+        var joined = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
+        return [.. request.At.Site.Networks.Where(it => !it.IsClosed).IntersectBy(joined, it => it.Id)];
     }
 
     private async Task<ImmutableArray<(string, string)>> FirstTasks(DeskContext at, CancellationToken cancellation)

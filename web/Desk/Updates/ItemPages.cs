@@ -38,6 +38,8 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
 
     public static DeskMenuEntry Menu { get; } = new(2, "/saker", at => at.Words.News) { Help = it => [.. it.HelpWithNews, .. it.HelpWithSources] };
 
+    public static DeskMenuEntry MenuOfMembers { get; } = Menu with { Help = it => it.HelpWithNews, IsFor = at => at.IsMember };
+
     public ImmutableArray<DeskPage> Pages =>
     [
         new("itemsPage", "GET", "/desk/{organisation}/saker", Role.Reader, List),

@@ -4,6 +4,7 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Updates;
 
@@ -18,13 +19,16 @@ internal static class UpdateForm
     /// <summary>The value that invites all regional centres.</summary>
     public const string AllRegional = "regionale";
 
+    /// <summary>The box that keeps an update within its networks.</summary>
+    public const string MembersOnly = "bare-medlemmer";
+
     /// <summary>The supported languages, the most frequent first.</summary>
     public static ImmutableArray<string> AllLanguages { get; } = ["nb", "nn", "nb-x-lettlest", "se", "en"];
 
     /// <param name="typed">The request with what was typed, which can be in further languages.</param>
     /// <param name="saved">The stored update; null for a new one.</param>
     /// <param name="networks">The networks that the organisation is a member of.</param>
-    public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, ImmutableArray<NetworkView> networks)
+    public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
     {
         var (content, words, isOut) = (saved?.Content ?? new([], [], [], []), typed.At.Words, saved?.State == UpdateState.Published);
         Form<UpdateContent> form = new(content)
@@ -45,14 +49,18 @@ internal static class UpdateForm
         UpdateText[] texts =
             [.. content.Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText)).UnionBy(added.Select(Blank), it => it.Language)];
         var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[words.Language]));
+        var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
+        var hasFixedAudience = isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
         return form
             .AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) => it with { Texts = TextsIn(request, texts, form) })
             .Folded(words.LanguagesAndMore)
             .Tags(UpdateContentFields.Tags, words)
             .Add(Field.Checkboxes(typed.At.Site.Words.Topics, "tema", topics, content.Topics),
                 (it, request) => it with { Topics = [.. Ticked(request, form["tema"], it.Topics)] })
-            .Add(Field.Checkboxes(words.ForNetworks, "nettverk", networks.Select(it => (it.Id.Value, it.Profile.Name)), Ids(content)),
+            .Add(Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with { Fold = Form.Unplaced },
                 (it, request) => it with { Networks = [.. Ticked(request, form["nettverk"], Ids(it)).Select(id => new NetworkId(id))] })
+            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced },
+                (it, request) => it with { Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public })
             .Add(isOut ? null : Field.DateTime(words.PublishLater, "nar", saved?.PublishAt))
             .Folded(words.IsMaterial)
             .Materials(content, typed);

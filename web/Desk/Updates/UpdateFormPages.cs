@@ -7,6 +7,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Versions;
@@ -28,6 +29,9 @@ public sealed record UpdateFormModel(
 {
     /// <summary>True if other centres have their names on it, so that the writer has to say what a change is.</summary>
     public bool HasOtherNames => Saved?.Centres.Any(it => it.Consent == ConsentState.Accepted) == true;
+
+    /// <summary>The networks that it can name.</summary>
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 }
 
 /// <summary>Writes, publishes and edits an organisation's updates.</summary>
@@ -38,14 +42,17 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, (it, _) => Task.FromResult(Begin(it))),
+        new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
         new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
         new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write))
             { Buttons = ["publiser", "na", "uten", "vis"], TakesFiles = true },
     ];
 
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
-    private static DeskResponse Begin(DeskRequest it) => DeskResponse.To($"{it.At.Home}/saker/{DeskRequest.NewId("upd")}");
+    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation) =>
+        request.At.IsMember && (await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)).IsEmpty
+            ? await renderer.Desk<NoOpenNetworkPage>(request.At)
+            : DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{NetworkChoice.QueryOf(request)}");
 
     private async Task<DeskResponse> Show(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
@@ -99,11 +106,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var (saved, site) = ((await grains.Update(id).Get(request.By, cancellation)).Value, request.At.Site);
-        var standings = await grains.NetworkQueries.Standings([.. site.Networks.Select(it => it.Id)], request.Organisation, cancellation);
-        var networks = site.Networks.IntersectBy(standings.Where(it => it is { IsMember: true, IsClosed: false }).Select(it => it.Id), it => it.Id);
-        var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, [.. networks])
+        var networks = await NetworkChoice.Load(request, request.Organisation, saved?.Content.Networks, cancellation);
+        var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
             .AddEach(await PictureUploads.Fields(request.At, saved?.Content.Picture, cancellation));
-        return new(id, saved, form, await grains.UpdateQueries.Unattended([.. site.Centres.Select(it => it.Id)], cancellation));
+        return new(id, saved, form, await grains.UpdateQueries.Unattended([.. site.Names.Keys], cancellation)) { Networks = networks };
     }
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, UpdateFormModel model, CancellationToken cancellation)
@@ -116,13 +122,20 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var change = ChangeIn(request, content, model.Saved) with { PictureAlt = edit.PictureAlt, RequiresBody = publishes };
+        var invited = change.InviteMembers.AddRange(change.Invite ?? []);
+        if (content.Audience == Audience.Public && model.Networks.ForJoint(request, invited) is { } national)
+        {
+            content = content with { Networks = [.. content.Networks.Union([national])] };
+        }
+
         UpdateDraft draft = new(request.Organisation, content with { Files = [] }, change.Invite ?? [], PublishAt: change.Then?.At)
         {
-            Publish = change.Then is { IsNow: true }, Files = change.Files ?? [], PictureAlt = edit.PictureAlt, RequiresBody = publishes,
+            Publish = change.Then is { IsNow: true }, Files = change.Files ?? [],
+            InviteMembers = change.InviteMembers, PictureAlt = edit.PictureAlt, RequiresBody = publishes,
         };
         var saved = request.Text("nar").Length > 0 && request.Time("nar") is null ? DeskWords.Unreadable(request.At.Words.GiveTime)
             : await (model.Saved is null ? update.Draft(request.Command(), draft, cancellation) : update.Revise(edit.Command, change, cancellation));
-        var address = change.Invite is not null || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
+        var address = !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
         return saved.Select(it => DeskResponse.To(address, it switch
         {
             { PublishAt: not null } => "planlagt",
@@ -149,6 +162,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             IsKindUndecided = !request.Has("endring"),
             Then = UpdateForm.PublicationIn(request, saved),
             ErasesEarlier = request.ErasesEarlier,
+            InviteMembers = request.Members("spor"),
+            Audience = typed.Audience == stored.Audience ? null : typed.Audience,
         };
 
         ImmutableArray<T>? Changed<T>(Func<UpdateContent, IEnumerable<T>> part) => part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];

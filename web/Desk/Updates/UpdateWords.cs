@@ -51,8 +51,6 @@ internal static class UpdateWords
         public string TakeBack => words["Trekk saken tilbake", "Trekk saka tilbake", "Withdraw the update"];
         public string DeleteDraft => words["Slett utkastet", "Slett utkastet", "Delete the draft"];
         public string ForNetworks => words[
-            "Vis saken også hos disse nettverkene",
-            "Vis saka òg hos desse nettverka",
-            "Also show the update in these networks"];
+            "Vis saken hos disse nettverkene", "Vis saka hos desse nettverka", "Show the update in these networks"];
     }
 }

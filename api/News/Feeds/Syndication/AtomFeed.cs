@@ -1,4 +1,3 @@
-using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -188,7 +187,7 @@ internal static class AtomFeed
     /// <summary>Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC 6721, section 3).</summary>
     private static void Source(SyndicatedParty owner, DateTimeOffset updated, FeedRequest request, FeedXmlWriter xml)
     {
-        var origin = FeedId.OfCentre(owner.Id);
+        var origin = owner.Feed;
         if (origin != request.List.Feed)
         {
             Text("title", owner.Name, xml.Open("source").Add("id", FeedAddresses.IdOf(origin))).Add("updated", FeedXmlWriter.Time(updated));

@@ -1,7 +1,6 @@
 using NetworkBackend.Api.Push;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
-using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 
@@ -45,6 +44,6 @@ internal sealed record FeedAddresses(string Site)
     /// <summary>The URL of an update's page on the site, optionally in a given language.</summary>
     public string Of(UpdateId update, string? language = null) => $"{Site}{new SiteLinks("").Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
-    /// <summary>The URL of a centre's page on the site.</summary>
-    public string Of(OrganisationId centre) => $"{Site}{new SiteLinks("").Of(centre)}";
+    /// <summary>The URL of a centre's or member's page on the site.</summary>
+    public string Of(SyndicatedParty party) => Site + (party.IsMember ? new SiteLinks("").OfMember(party.Id) : new SiteLinks("").Of(party.Id));
 }

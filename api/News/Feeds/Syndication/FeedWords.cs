@@ -67,7 +67,7 @@ internal sealed record FeedWords(
         string[] together = centres is [_, .., var last] ? [$"{string.Join(", ", centres[..^1])} {And} {last}"] : centres;
 
         // A tag, a word or a place cannot begin a title: "nær Hamar" does not say what the list is.
-        var needsHeading = feed == FeedId.All && selection is { Centres: [], Networks: [], Topics: [] };
+        var needsHeading = feed == FeedId.All && selection is { Centres: [], Members: [], Networks: [], Topics: [] };
         return [.. needsHeading ? [All] : together, .. at.SubjectsOf(selection, Language, Near)];
     }
 

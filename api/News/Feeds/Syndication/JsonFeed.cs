@@ -54,7 +54,9 @@ internal static class JsonFeed
     private static Attachment AttachmentOf(Enclosure file) => new(file.Url, file.MediaType, file.Title, file.Length, file.Seconds);
 
     private static ItemExtension ExtensionOf(SyndicatedEntry news) => new(
-        news.Update, news.Revision, [.. news.Centres.Select(it => it.Id)], news.Topics, news.IsImported ? Origin.Imported : Origin.Native);
+        news.Update, news.Revision, [.. news.Centres.Where(it => !it.IsMember).Select(it => it.Id)], news.Topics,
+        news.IsImported ? Origin.Imported : Origin.Native,
+        news.Centres.Any(it => it.IsMember) ? [.. news.Centres.Where(it => it.IsMember).Select(it => it.Id)] : null);
 
     private sealed record Document(
         string Version, string Title, string HomePageUrl, string FeedUrl, string? NextUrl, string Language, ImmutableArray<Hub>? Hubs,
@@ -76,5 +78,7 @@ internal static class JsonFeed
 
     private sealed record Gone(string Id, UpdateId Update, DateTimeOffset When, UpdateId? MergedInto);
 
-    private sealed record ItemExtension(UpdateId Update, int Revision, ImmutableArray<OrganisationId> Centres, ImmutableArray<string> Topics, Origin Origin);
+    private sealed record ItemExtension(
+        UpdateId Update, int Revision, ImmutableArray<OrganisationId> Centres, ImmutableArray<string> Topics, Origin Origin,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Members);
 }

@@ -1,4 +1,3 @@
-using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -107,7 +106,7 @@ internal static class RssFeed
     {
         Link("via", news.Via, null, xml);
         var owner = news.Centres[0];
-        var origin = FeedId.OfCentre(owner.Id);
+        var origin = owner.Feed;
         if (origin != request.List.Feed)
         {
             xml.Add("source", owner.Name, ("url", request.Addresses.Of(origin, FeedFormat.Rss)));

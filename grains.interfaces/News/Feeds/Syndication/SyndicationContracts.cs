@@ -10,7 +10,15 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <param name="Id">Its id.</param>
 /// <param name="Name">Its current name.</param>
 [GenerateSerializer, Immutable, Alias("syndicated-party")]
-public sealed partial record SyndicatedParty(OrganisationId Id, string Name);
+public sealed partial record SyndicatedParty(OrganisationId Id, string Name)
+{
+    /// <summary>True for a member organisation, false for a centre.</summary>
+    [Id(0)]
+    public bool IsMember { get; init; }
+
+    /// <summary>Its own feed.</summary>
+    public FeedId Feed => IsMember ? FeedId.OfMember(Id) : FeedId.OfCentre(Id);
+}
 
 /// <summary>A language variant with its full text.</summary>
 /// <param name="Language">A BCP 47 language tag.</param>

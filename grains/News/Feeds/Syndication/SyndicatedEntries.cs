@@ -26,15 +26,19 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
         }
 
         var rows = (await readModel.Query(
-            Statements.In("SELECT id, owner, merged_into FROM update_row WHERE id IN", gone.Select(it => it.Update.Value)),
-            row => (Id: new UpdateId(row.Text("id")), Owner: new OrganisationId(row.Text("owner")), Into: row.TextOrNull("merged_into")),
+            Statements.In(
+                "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
+                gone.Select(it => it.Update.Value)),
+            row => (Id: new UpdateId(row.Text("id")), Owner: new OrganisationId(row.Text("owner")), Into: row.TextOrNull("merged_into"),
+                IsOfMember: row.TextOrNull("member") is not null),
             cancellation)).ToDictionary(it => it.Id);
         var names = await Names(rows.Values.Select(it => it.Owner), cancellation);
         return
         [
             .. gone.Select(it => rows.TryGetValue(it.Update, out var row)
                 ? new Tombstone(
-                    it.Update, it.When, row.Into is { } into ? new(into) : null, new(row.Owner, names.GetValueOrDefault(row.Owner, row.Owner.Value)))
+                    it.Update, it.When, row.Into is { } into ? new(into) : null,
+                    new(row.Owner, names.GetValueOrDefault(row.Owner, row.Owner.Value)) { IsMember = row.IsOfMember })
                 : new(it.Update, it.When)),
         ];
     }
@@ -79,6 +83,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
             (_, { } network) =>
                 await readModel.Query($"SELECT profile FROM network_row WHERE id = {network.Value}",
                 row => Of(feed, JournalJson.Read<NetworkProfile>(row.Text("profile"))), cancellation),
+            _ when feed.Member is { } member => [new(feed, (await Names([member], cancellation)).GetValueOrDefault(member))],
             _ => [],
         };
         return named.FirstOrDefault() ?? new(feed, null);
@@ -110,7 +115,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
             Texts: [.. texts],
             Published: entry.Published,
             Revised: entry.Revised,
-            Centres: [.. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)))],
+            Centres: [.. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)) { IsMember = entry.Members.Contains(it) })],
             Topics: entry.Topics,
             Tags: entry.Tags,
             IsImported: entry.IsImported,

@@ -54,6 +54,7 @@ internal sealed class SyndicationQueries(
     public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation)
     {
         var rows = await stored.Of(FeedId.All, [update], withBodies: true, cancellation);
+        rows = rows.IsEmpty ? await stored.Of(FeedId.OwnedByMembers, [update], withBodies: true, cancellation) : rows;
         return (await entries.Of(rows, cancellation)).FirstOrDefault();
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Feeds;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections.News;
@@ -12,6 +13,9 @@ internal sealed record NewsIndex
 
     /// <summary>The version of the feed up to which it has all changes.</summary>
     public long Version { get; private init; }
+
+    /// <summary>The same for <see cref="FeedId.OwnedByMembers"/>, the second source of the public index.</summary>
+    public long MembersVersion { get; init; }
 
     /// <summary>All updates, also those that have left.</summary>
     public ImmutableDictionary<UpdateId, NewsItem> Items { get; private init; } = ImmutableDictionary<UpdateId, NewsItem>.Empty;
@@ -41,11 +45,11 @@ internal sealed record NewsIndex
         var ids = changed.Select(it => it.Id).ToHashSet();
         NewsItem[] replaced = [.. ids.Select(it => Items.GetValueOrDefault(it)).OfType<NewsItem>()];
         var recent = changed.Reverse().Where(it => it.Changed is not null).Concat(Recent.Where(it => !ids.Contains(it.Id)));
-        return new()
+        return this with
         {
             Version = version,
             Items = Items.SetItems(changed.Select(it => KeyValuePair.Create(it.Id, it))),
-            Recent = [.. recent.Take(MostRecent)],
+            Recent = [.. recent.OrderByDescending(it => it.Changed).Take(MostRecent)],
             Tags = Counted(Counted(Tags, changed, sign: 1), replaced, sign: -1),
             Blocks = [.. BlocksWith(changed, replaced, ids)],
         };

@@ -14,6 +14,9 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 {
     private const long EntriesAtOnce = 5000;
 
+    /// <summary>Keeps the places of the two sources of the public index apart.</summary>
+    private const long PlacesOfMembers = 1L << 48;
+
     /// <summary>Separates labels and their parts. Tags are compared with single spaces, so no value has one.</summary>
     private const string Separator = "\n";
 
@@ -22,6 +25,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
           u.revision AS revision, u.redactions AS redactions,
           (SELECT j.at FROM journal j WHERE j.stream = @p1 AND j.version = e.place) AS joined,
           CASE WHEN e.seq > e.place THEN (SELECT j.at FROM journal j WHERE j.stream = @p1 AND j.version = e.seq) END AS changed,
+          (SELECT m.id FROM member_row m WHERE m.id = u.owner) AS member,
           (SELECT string_agg(l.kind || @p4 || l.value || @p4 || l.since, @p4) FROM update_label l WHERE l.update_id = e.update_id) AS labels
         FROM (SELECT * FROM feed_entry WHERE feed = @p0 AND seq > @p2 ORDER BY seq LIMIT @p3) e JOIN update_row u ON u.id = e.update_id
         ORDER BY e.seq
@@ -34,20 +38,14 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     public async Task<NewsIndex> Current(FeedId feed, CancellationToken cancellation)
     {
         var indexed = feed.MembersOf is null ? FeedId.All : feed;
-        var versions = await readModel.Query($"SELECT version FROM feed_row WHERE id = {indexed.Value}", row => row.Long("version"), cancellation);
-        var needed = versions.FirstOrDefault();
-        while (Known(indexed).Version < needed)
+        var second = indexed == FeedId.All ? FeedId.OwnedByMembers : indexed;
+        var versions = await readModel.Query(
+            $"SELECT id, version FROM feed_row WHERE id IN ({indexed.Value}, {second.Value})",
+            row => (Feed: new FeedId(row.Text("id")), Version: row.Long("version")),
+            cancellation);
+        foreach (var (source, needed) in versions)
         {
-            await renewing.WaitAsync(cancellation);
-            try
-            {
-                var known = Known(indexed);
-                indexes[indexed] = known.Version < needed ? await Advanced(known, indexed, needed, cancellation) : known;
-            }
-            finally
-            {
-                renewing.Release();
-            }
+            await CatchUp(indexed, source, needed, cancellation);
         }
 
         return Known(indexed);
@@ -55,15 +53,43 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 
     public void Dispose() => renewing.Dispose();
 
+    private async Task CatchUp(FeedId indexed, FeedId source, long needed, CancellationToken cancellation)
+    {
+        while (VersionOf(Known(indexed), source) < needed)
+        {
+            await renewing.WaitAsync(cancellation);
+            try
+            {
+                var known = Known(indexed);
+                indexes[indexed] = VersionOf(known, source) < needed ? await Advanced(known, source, needed, cancellation) : known;
+            }
+            finally
+            {
+                renewing.Release();
+            }
+        }
+    }
+
+    private static long VersionOf(NewsIndex index, FeedId source) =>
+        source == FeedId.OwnedByMembers ? index.MembersVersion : index.Version;
+
     private NewsIndex Known(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
 
     private async Task<NewsIndex> Advanced(NewsIndex known, FeedId feed, long needed, CancellationToken cancellation)
     {
         Dictionary<NewsLabel, NewsLabel> shared = [];
         var rows = await readModel.Query(
-            new Statement(Query, [feed.Value, FeedEntries.Stream(feed), known.Version, EntriesAtOnce, Separator]),
-            row => (Version: row.Long("seq"), Item: ItemOf(row, shared)), cancellation);
-        return known.With([.. rows.Select(it => it.Item)], rows.IsEmpty ? needed : rows[^1].Version);
+            new Statement(Query, [feed.Value, FeedEntries.Stream(feed), VersionOf(known, feed), EntriesAtOnce, Separator]),
+            row => (Version: row.Long("seq"), IsOfMember: row.TextOrNull("member") is not null, Item: ItemOf(row, shared).WithAnyCentre()), cancellation);
+        var version = rows.IsEmpty ? needed : rows[^1].Version;
+        if (feed == FeedId.OwnedByMembers)
+        {
+            var items = rows.Select(it => it.Item with { Place = PlacesOfMembers + it.Item.Place, IsOfMember = true });
+            return known.With([.. items], known.Version) with { MembersVersion = version };
+        }
+
+        // A member's update enters and leaves the feed of all with its centres. The second source always has it.
+        return known.With([.. rows.Where(it => feed != FeedId.All || !it.IsOfMember).Select(it => it.Item)], version);
     }
 
     private static NewsItem ItemOf(IRow row, Dictionary<NewsLabel, NewsLabel> shared)

@@ -9,6 +9,9 @@ internal sealed record NewsLabel(string Kind, string Value)
     public bool IsFreeTag => Kind == Criterion.Tag && SuggestedTag.IsFree(Value);
 
     public bool Meets(Criterion criterion) => Kind == criterion.Kind && criterion.Values.Contains(Value);
+
+    /// <summary>The label of every update that a centre stands behind.</summary>
+    public static NewsLabel AnyCentre { get; } = new("any-centre", "");
 }
 
 /// <summary>A label that an update has.</summary>
@@ -32,6 +35,9 @@ internal sealed record NewsItem(UpdateId Id, long Place, DateTimeOffset Publishe
     public DateTimeOffset? Changed { get; init; }
 
     public bool IsGone { get; init; }
+
+    /// <summary>True for a public update that a member owns. The selected feed may have no entry for it.</summary>
+    public bool IsOfMember { get; init; }
 
     /// <summary>True if it has had other texts.</summary>
     public bool IsRewritten { get; init; }
@@ -64,6 +70,18 @@ internal sealed record NewsItem(UpdateId Id, long Place, DateTimeOffset Publishe
     /// <summary>True if it has met each of the criteria at some time.</summary>
     public bool HasMet(ImmutableArray<Criterion> criteria) =>
         criteria.All(criterion => Labels.Any(it => it.Label.Meets(criterion)) || Former.Any(it => it.Meets(criterion)));
+
+    /// <summary>Adds <see cref="NewsLabel.AnyCentre"/>, which follows from the labels of centres.</summary>
+    public NewsItem WithAnyCentre()
+    {
+        var since = Labels.Where(it => it.Label.Kind == Criterion.Centre).Min(it => (long?)it.Since);
+        if (since is not null)
+        {
+            return this with { Labels = Labels.Add(new(NewsLabel.AnyCentre, since.Value)) };
+        }
+
+        return Former.Any(it => it.Kind == Criterion.Centre) ? this with { Former = Former.Add(NewsLabel.AnyCentre) } : this;
+    }
 }
 
 /// <summary>A moment at which an update entered some selections.</summary>

@@ -9,17 +9,25 @@ namespace NetworkBackend.Selections.News;
 /// <summary>Prepares the query for a selection of a feed. It checks no permission.</summary>
 internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISearchIndex search) : ISingleton
 {
-    public async Task<NewsQuery> Of(FeedId feed, Selection selection, CancellationToken cancellation) => new(
-        await indexes.Current(feed, cancellation),
-        [.. (await selector.Criteria(selection, cancellation)).Select(UpdateLabels.For), .. CriteriaOf(feed)],
-        selection,
-        selection.Words is { } words ? new(search, ThingKind.Update, words) : null);
+    public async Task<NewsQuery> Of(FeedId feed, Selection selection, CancellationToken cancellation)
+    {
+        var index = await indexes.Current(feed, cancellation);
+        var selected = await selector.Criteria(selection, cancellation);
+        ImmutableArray<Criterion> criteria = [.. selected.Select(UpdateLabels.For), .. CriteriaOf(feed)];
+        if (feed.MembersOf is null && !criteria.Any(it => it.AdmitsMembers))
+        {
+            criteria = criteria.Add(new(NewsLabel.AnyCentre.Kind, NewsLabel.AnyCentre.Value));
+        }
+
+        return new(index, criteria, selection, selection.Words is { } words ? new(search, ThingKind.Update, words) : null);
+    }
 
     /// <summary>Every public feed is itself a selection of all news.</summary>
     private static IEnumerable<Criterion> CriteriaOf(FeedId feed) => feed.Value.Split('/') switch
     {
         ["joint"] => [new(UpdateLabels.Joint, "")],
         ["centres", var centre] => [new(Criterion.Centre, centre)],
+        ["members", var member] => [new(Criterion.Member, member)],
         ["networks", var network] => [new(Criterion.Network, network)],
         ["topics", var topic] => [new(Criterion.Topic, topic)],
         _ => [],

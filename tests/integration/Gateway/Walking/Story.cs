@@ -60,6 +60,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"/v1/centres/{ended}/close", new { successor = owner }, ended, $"/v1/centres/{ended}");
         await Post($"/v1/centres/{ended}/reopen", null, ended, $"/v1/centres/{ended}");
         await OpenDoors();
+        var coordinating = new { members = new[] { new { member = owner, role = "coordinator" } } };
+        (await gateway.Operator.Patch($"/v1/networks/{network}", new { kind = "learning", name = "Erfaring i bruk", to = "2099-01-01" }, ("If-Match", "*")))
+            .IsStatus(200);
+        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", coordinating)).IsStatus(200);
         await Put(
             $"/v1/networks/{network}",
             new { kind = "learning", name = "Erfaring i bruk", goals = new[] { "Dele det som virker" }, from = "2026-01-01", to = "2099-06-30" },
@@ -108,6 +112,11 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             await Get($"/v1/{path}");
         }
 
+        var misplaced = await gateway.Operator.Post("/v1/updates", new
+        {
+            owner = member, texts = new[] { new { language = "nb", title = "Ledig stilling", body = "" } }, networks = new[] { network }, publish = true,
+        });
+        await Post($"/v1/networks/{network}/updates/{misplaced.IsStatus(201).Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }
 

@@ -41,7 +41,7 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     {
         _silo = silo;
         await Done(Grains.Person(typist).RegisterAs(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default));
-        foreach (var chapter in new[] { Centre, Offerings, Site, Colleague, Report, Drafts, Response, Course, Evening })
+        foreach (var chapter in new[] { Centre, Network, Offerings, Site, Colleague, Report, Drafts, Response, Course, Evening })
         {
             _erasures.Add(await chapter());
         }

@@ -19,17 +19,17 @@ public class DecidingOnAFile
     [Fact]
     public void refuses_to_store_it_for_a_reader() => Assert.Equal(
         FileRefusals.NotAnEditor,
-        StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, isCentre: true, replaced: null).Refusal);
+        StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, mayOwn: true, replaced: null).Refusal);
 
     [Fact]
     public void stores_a_replacement_as_the_next_version_at_the_same_address() => Assert.Equal(
         new FileStored(report.Owner, report.Hash, earlier.Address, Number: 3),
-        Assert.Single(StoredFile.None.Store(id, editor, replacement, isCentre: true, earlier).Events));
+        Assert.Single(StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier).Events));
 
     [Fact]
     public void refuses_to_replace_the_file_of_another_centre() => Assert.Equal(
         FileRefusals.NothingToReplace,
-        StoredFile.None.Store(id, editor, replacement, isCentre: true, earlier with { Owner = new("kbt") }).Refusal);
+        StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier with { Owner = new("kbt") }).Refusal);
 
     [Fact]
     public void refuses_to_remove_the_file_of_another_centre() => Assert.Equal(

@@ -18,10 +18,40 @@ public class PuttingANetwork
     public void creates_it_for_the_operator() => Assert.Equal([new NetworkCreated(profile)], Network.None.Put(Caller.System, profile).Events.ToArray());
 
     [Fact]
-    public void creates_nothing_for_anybody_else() => Assert.Equal(NetworkRefusals.NotTheOperator, Network.None.Put(leader, profile).Refusal);
+    public void makes_a_leaders_organisation_its_founder() =>
+        Assert.Equal(new NetworkCreated(profile, leader.Organisation), Network.None.Put(leader, profile).Events.Single());
 
     [Fact]
-    public void is_refused_to_a_leader() => Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile).Refusal);
+    public void creates_nothing_for_an_editor() =>
+        Assert.Equal(NetworkRefusals.NotTheOperator, Network.None.Put(leader with { Role = Role.Editor }, profile).Refusal);
+
+    [Fact]
+    public void leaves_kind_national_period_and_reopening_to_the_operator()
+    {
+        NetworkContext lastDay = new(profile.To!.Value, Coordinates: true, IsNameTaken: true);
+        var longer = profile with { To = new(2019, 1, 1) };
+        var national = Network.None.With(new NetworkCreated(profile with { Kind = NetworkKind.National }));
+
+        Assert.Null(network.Put(leader, longer, lastDay).Refusal);
+        Assert.Null(national.Put(leader, national.Profile! with { Purpose = "Dele" }, lastDay).Refusal);
+        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, longer, lastDay with { Today = new(2018, 1, 1) }).Refusal);
+        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile with { Kind = NetworkKind.Regional }, lastDay).Refusal);
+        Assert.Equal(NetworkRefusals.NotTheOperator, national.Put(leader, longer with { Kind = NetworkKind.National }, lastDay).Refusal);
+        Assert.Equal(NetworkRefusals.EndsInThePast, network.Put(leader, profile with { To = new(2017, 1, 1) }, lastDay).Refusal);
+        Assert.Equal(NetworkRefusals.NameTaken, network.Put(leader, profile with { Name = "Agder" }, lastDay).Refusal);
+    }
+
+    [Theory]
+    [InlineData("på vei")]
+    [InlineData(" PÅ-VEI! ")]
+    [InlineData("Pa\u030A vei")]
+    [InlineData("På\u200Bvei 🌱")]
+    public void takes_other_spellings_for_the_same_name(string name) =>
+        Assert.Equal(NetworkNames.KeyOf("På vei"), NetworkNames.KeyOf(name));
+
+    [Fact]
+    public void is_refused_to_a_leader_who_does_not_coordinate() =>
+        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile).Refusal);
 
     [Fact]
     public void twice_the_same_changes_nothing() =>

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using System.ComponentModel.DataAnnotations;
+using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Networks;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Api.Networks;
+
+/// <summary>Why a coordinator removes its network from an item.</summary>
+internal sealed record NetworkRemovalRequest
+{
+    /// <summary>The reason, for the item's owner. It is not public.</summary>
+    [StringLength(NetworkRemovalLimits.Reason, MinimumLength = 1)]
+    public required string Reason { get; init; }
+}
+
+/// <summary>A network that its coordinator removed from an item. <c>reason</c> is null if it was erased.</summary>
+internal sealed record NetworkRemovalResponse(NetworkId Network, string? Reason)
+{
+    public static ImmutableArray<NetworkRemovalResponse>? From(ImmutableArray<NetworkRemoval> removals) =>
+        removals.IsDefaultOrEmpty ? null : [.. removals.Select(it => new NetworkRemovalResponse(it.Network, it.Reason))];
+}
+
+internal static class NetworkRemovalEndpoints
+{
+    public static void MapRemovals(this IEndpointRouteBuilder networks)
+    {
+        networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
+    }
+
+    private static async Task<ApiResult<NoContent>> RemoveUpdate(
+        NetworkId id, UpdateId update, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Update(update).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
+}

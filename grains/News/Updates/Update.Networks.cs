@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Feeds;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Member organisations as publishers, and what networks decide about an update.</summary>
+internal sealed partial record Update
+{
+    /// <summary>True if the owner is a member organisation.</summary>
+    public bool IsOfMember { get; init; }
+
+    /// <summary>The networks that it can never name again.</summary>
+    public ImmutableArray<NetworkId> RemovedFrom { get; init; } = [];
+
+    public bool HasUnreadRemoval { get; init; }
+
+    /// <summary>The member organisations that stand behind it.</summary>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> Members => Others.WithOwner(Owner, IsOfMember).Members;
+
+    /// <summary>The centres that stand behind it.</summary>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> Centres => Accepted.Prepend(Owner).Except(Members);
+
+    /// <param name="removed">The removal.</param>
+    /// <param name="withdrawn">What follows if the update cannot stay without a network.</param>
+    public Decision<UpdateEvent> RemoveNetwork(UpdateNetworkRemoved removed, UpdateWithdrawn withdrawn)
+    {
+        if (RemovedFrom.Contains(removed.Network))
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (State != UpdateState.Published || !Said.Networks.Contains(removed.Network))
+        {
+            return NetworkRefusals.NoSuchItem;
+        }
+
+        var staysPublished = !(IsOfMember || IsForMembers) || Said.Networks.Any(it => it != removed.Network);
+        ImmutableArray<UpdateEvent> events = staysPublished ? [removed] : [removed, withdrawn];
+        return events;
+    }
+
+    private static IEnumerable<UpdateEvent> Invitations(ImmutableArray<OrganisationId> centres, ImmutableArray<OrganisationId> members)
+    {
+        if (!centres.IsEmpty)
+        {
+            yield return new CentresInvited([.. centres.Distinct()]);
+        }
+
+        if (!members.IsEmpty)
+        {
+            yield return new CentresInvited([.. members.Distinct()], AreMembers: true);
+        }
+    }
+
+    /// <summary>The common feeds are the centres' voice, so they need a centre behind the update.</summary>
+    private ImmutableHashSet<FeedId> PublicFeeds()
+    {
+        FeedId[] ofCentres = [.. Centres.Select(FeedId.OfCentre)];
+        FeedId[] common = ofCentres.Length > 0 ? [FeedId.All, .. Said.Topics.Select(FeedId.OfTopic)] : [];
+        FeedId[] joint = ofCentres.Length > 1 ? [FeedId.Joint] : [];
+        FeedId[] owned = IsOfMember ? [FeedId.OwnedByMembers] : [];
+        return [.. ofCentres, .. common, .. joint, .. owned, .. Members.Select(FeedId.OfMember), .. Said.Networks.Select(FeedId.OfNetwork)];
+    }
+
+    private Refusal? CheckNetworks(ContentHashes said) =>
+        said.Networks.Any(RemovedFrom.Contains) ? NetworkRefusals.Removed
+        : IsOfMember && said.Networks.IsEmpty && State != UpdateState.Withdrawn ? UpdateRefusals.OwnerNotACentre
+        : null;
+
+    private Update With(UpdateNetworkRemoved removed) => this with
+    {
+        Said = Said with { Networks = Said.Networks.RemoveAll(it => it == removed.Network) },
+        RemovedFrom = RemovedFrom.Add(removed.Network),
+        Comments = removed.CommentHash is { } hash ? Comments.Add(new(Owner, hash, removed.Network)) : Comments,
+        HasUnreadRemoval = HasUnreadRemoval || removed.CommentHash is not null,
+    };
+}

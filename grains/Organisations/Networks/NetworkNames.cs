@@ -1,0 +1,36 @@
+using System.Text;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Networks;
+
+/// <summary>People trust a name, so a leader cannot give a network one that is in use.</summary>
+internal sealed class NetworkNames(IReadModel readModel) : ISingleton
+{
+    /// <summary>A name without what readers overlook: case, spaces and punctuation.</summary>
+    public static string KeyOf(string name)
+    {
+        var characters = string.Concat(name.Where(it => !char.IsSurrogate(it) && it < '\uFFFE'));
+        var composed = characters.Normalize(NormalizationForm.FormKC);
+        return string.Concat(composed.Where(char.IsLetterOrDigit)).ToUpperInvariant();
+    }
+
+    /// <summary>Each network is a grain of its own, so only the transaction can know that no other one came first.</summary>
+    public static Statement RequireUnused(string name, NetworkId network, OrganisationId caller) => Statement.Of(
+        $"""
+        UPDATE organisation SET kind = kind WHERE id = {caller.Value}
+            AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)} AND n.id <> {network.Value})
+        """,
+        NetworkRefusals.NameTaken.Code);
+
+    public async Task<bool> IsTaken(string name, CancellationToken cancellation)
+    {
+        var keys = await readModel.Query(
+            $"SELECT profile FROM network_row UNION ALL SELECT profile FROM centre_row UNION ALL SELECT profile FROM member_row",
+            row => KeyOf(JournalJson.Read<NamedProfile>(row.Text("profile")).Name),
+            cancellation);
+        return keys.Contains(KeyOf(name));
+    }
+
+    private sealed record NamedProfile(string Name);
+}

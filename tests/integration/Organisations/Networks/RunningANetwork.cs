@@ -1,0 +1,88 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Networks;
+
+[Collection("gateway")]
+public class RunningANetwork(RunningGateway gateway)
+{
+    [Fact]
+    public async Task gives_a_name_to_one_of_several_concurrent_leaders()
+    {
+        var leader = await gateway.KeyFor(await gateway.Member(), "leader");
+        var body = new { kind = "regional", name = gateway.Name("Sammen") };
+
+        var replies = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => leader.Put($"/v1/networks/{gateway.Name("n")}", body, SmallNetwork.IsNew)));
+
+        Assert.Single(replies, it => it.Status == 201);
+        Assert.All(replies.Where(it => it.Status != 201), it => it.IsProblem(409, "network.name_taken"));
+    }
+
+    [Fact]
+    public async Task keeps_new_fields_that_a_put_omits()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, SmallNetwork.AnyVersion)).IsStatus(200);
+
+        var put = await network.Coordinator.Put(
+            network.Path, new { kind = "regional", name = network.Id, goals = new[] { "Dele" } }, SmallNetwork.AnyVersion);
+
+        Assert.Equal("Kari", put.IsStatus(200).Text("contact"));
+        Assert.True(put.Json.GetProperty("membersPublish").GetBoolean());
+    }
+
+    [Fact]
+    public async Task keeps_one_coordinator_when_both_leave_concurrently()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        using var centre = await Visitor.For(gateway, network.Centre, "leader");
+        using var member = await Visitor.For(gateway, network.Member, "leader");
+        await centre.Follow(network.Id);
+        await centre.Press("Gjør til observatør");
+        Assert.Contains("må ha en koordinator", centre.Text, StringComparison.Ordinal);
+        await centre.Press("Gjør til koordinator");
+        await member.Follow(network.Id);
+
+        await Task.WhenAll(centre.Press("Ja, gå ut"), member.Press("Ja, gå ut"));
+
+        Assert.Single((await gateway.Public.Get($"{network.Path}/members?state=active&role=coordinator")).Items);
+    }
+
+    [Fact]
+    public async Task admits_an_applicant_and_ignores_an_outdated_withdrawal()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var other = await gateway.Member();
+        using var applicant = await Visitor.For(gateway, other, "leader");
+        await applicant.Open($"/desk/{other}/nettverk/{network.Id}");
+        await applicant.Press("Søk om å bli med");
+        using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
+        Assert.Contains("Noen søker om å bli med", coordinator.Text, StringComparison.Ordinal);
+        await coordinator.Follow(network.Id);
+        await coordinator.Press("Ta dem med");
+
+        await applicant.Press("Trekk søknaden");
+
+        Assert.Equal("active", (await gateway.Public.Get($"{network.Path}/members/{other}")).Text("state"));
+    }
+
+    [Fact]
+    public async Task shows_news_for_members_at_their_desks_until_they_leave()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        using var writer = await Visitor.For(gateway, network.Centre);
+        await writer.Open($"/desk/{network.Centre}/saker/ny?nettverk={network.Id}");
+        await writer.Press("Publiser", ("tittel-nb", "Internt referat"), ("tekst-nb", "Mellom oss."), ("bare-medlemmer", "on"));
+        using var reader = await Visitor.For(gateway, network.Member, "leader");
+
+        await reader.Follow(network.Id);
+        await reader.Follow("Internt referat");
+        Assert.Contains("Mellom oss.", reader.Text, StringComparison.Ordinal);
+
+        await reader.Open($"/desk/{network.Member}/nettverk/{network.Id}");
+        await reader.Press("Ja, gå ut");
+        Assert.DoesNotContain("Internt referat", reader.Text, StringComparison.Ordinal);
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items);
+    }
+}

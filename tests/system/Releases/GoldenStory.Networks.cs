@@ -1,0 +1,23 @@
+namespace NetworkBackend.Tests.Releases;
+
+internal sealed partial class GoldenStory
+{
+    private async Task MembersInANetwork()
+    {
+        const string Path = "/v1/networks/medlemmenes";
+        await Send(HttpMethod.Put, Path, new { kind = "regional", name = "Medlemmenes", contact = "Kari", membersPublish = true }, "If-None-Match");
+        await Send(HttpMethod.Put, Path, new { kind = "regional", name = "Medlemmenes", contact = "Sentralbordet" });
+        await Send(HttpMethod.Put, "/v1/members/laget", new { kind = "ngo", name = "Laget", recoveryContacts = "Kari" }, "If-None-Match");
+        await Send(HttpMethod.Put, "/v1/members/laget", new { kind = "ngo", name = "Laget", recoveryContacts = "Styret" });
+
+        var update = await Id(HttpMethod.Post, "/v1/updates", new
+        {
+            owner = "laget",
+            texts = Texts("Fra laget"),
+            networks = new[] { "medlemmenes", "knutepunkt" },
+            inviteMembers = new[] { "ks" },
+            publish = true,
+        });
+        await Send(HttpMethod.Post, $"/v1/networks/knutepunkt/updates/{update}/remove", new { reason = "Lokalt" });
+    }
+}

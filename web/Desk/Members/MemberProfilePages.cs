@@ -1,0 +1,55 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Centres;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Networks;
+
+namespace NetworkBackend.Web.Desk.Members;
+
+/// <summary>The model of a member organisation's own profile.</summary>
+public sealed record MemberProfileModel(Form<MemberProfile> Form) : IFormModel<MemberProfile>;
+
+/// <summary>Lets a member's leaders write what its public page says.</summary>
+internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
+{
+    private const string Path = "/desk/{organisation}/organisasjonen";
+
+    public static DeskMenuEntry Menu { get; } = new(4, "/organisasjonen", at => at.Words.OurOrganisation)
+    {
+        Help = words => words.HelpWithMemberProfile,
+        IsMore = true,
+        IsFor = at => at.MayLead && at.IsMember,
+    };
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("memberProfilePage", "GET", Path, Role.Leader, renderer.Shows<MemberProfilePage, MemberProfileModel>(Load)),
+        new("saveMemberProfile", "POST", Path, Role.Leader, editor.Saves<MemberProfilePage, MemberProfileModel>(Load, Write)),
+    ];
+
+    private async Task<MemberProfileModel?> Load(DeskRequest request, CancellationToken cancellation)
+    {
+        if ((await grains.Member(request.Organisation).Get(cancellation)).Value is not { } member)
+        {
+            return null;
+        }
+
+        var at = request.At;
+        Form<MemberProfile> form = new(member.Profile) { Version = member.Version, Stream = ("member", member.Id.Value), IsPublic = true };
+        return new(form
+            .Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
+            .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
+            .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted"));
+    }
+
+    private async Task<Outcome<DeskResponse>> Write(Edit edit, MemberProfileModel model, CancellationToken cancellation)
+    {
+        var saved = await grains.Member(edit.Request.Organisation).Put(edit.Command, model.Form.Bind(edit.Request), cancellation);
+        return saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
+    }
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Setup;
+
+namespace NetworkBackend.Web.Desk.Networks;
+
+/// <summary>The networks that the form of an item offers.</summary>
+/// <param name="Options">Those in which the organisation may post, and those that the item has.</param>
+/// <param name="Suggested">The one that a new item begins with; null for none.</param>
+/// <param name="National">The national network, if a new joint item can go there.</param>
+/// <param name="InNational">Its members.</param>
+public sealed record NetworkChoice(
+    ImmutableArray<(string Value, string Label)> Options, NetworkId? Suggested, NetworkId? National, ImmutableArray<OrganisationId> InNational)
+{
+    /// <summary>The name of the input, and of the parameter with which a network's page fills it in.</summary>
+    public const string Name = "nettverk";
+
+    /// <summary>The box that stands in for the script which ticks the national network.</summary>
+    public const string IfJoint = "nasjonalt-hvis-felles";
+
+    public static NetworkChoice None { get; } = new([], Suggested: null, National: null, []);
+
+    /// <param name="request">The request.</param>
+    /// <param name="owner">The item's owner.</param>
+    /// <param name="stored">The item's networks; null for a new item.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    internal static async Task<NetworkChoice> Load(
+        DeskRequest request, OrganisationId owner, IEnumerable<NetworkId>? stored, CancellationToken cancellation)
+    {
+        var at = request.At;
+        var open = await at.Grains.NetworkQueries.OpenTo(owner, cancellation);
+        var choice = None with { Options = [.. open.Union(stored ?? []).Select(it => (it.Value, at.Site.NameOf(it)))] };
+        if (stored is not null)
+        {
+            return choice;
+        }
+
+        if (NetworkId.TryFrom(request.Query[Name], out var named) && open.Contains(named))
+        {
+            return choice with { Suggested = named };
+        }
+
+        if (!at.IsCentre && open is [var only])
+        {
+            return choice with { Suggested = only };
+        }
+
+        if (at.Site.NationalNetwork is not { } national || !open.Contains(national.Id))
+        {
+            return choice;
+        }
+
+        var members = await NetworkSetupPages.MembersOf(at.Grains, national.Id, role: null, cancellation);
+        return choice with { National = national.Id, InNational = [.. members.Select(it => it.Member)] };
+    }
+
+    /// <summary>The query that hands the network of a request on to the next page; empty for none.</summary>
+    internal static string QueryOf(DeskRequest request) => NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
+
+    /// <summary>The national network, if a form without a script asks for it and all who are invited belong to it.</summary>
+    internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited) =>
+        request.Has(IfJoint) && !invited.IsEmpty && invited.All(InNational.Contains) ? National : null;
+}

@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Setup;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Networks;
+
+namespace NetworkBackend.Web.Desk.Networks;
+
+/// <summary>The model of a network's page at the desk.</summary>
+/// <param name="Network">The network.</param>
+/// <param name="Memberships">Its memberships in every state.</param>
+/// <param name="MayPost">True if the organisation may begin an item in it.</param>
+/// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
+/// <param name="Older">The cursor of the next page; null for none.</param>
+public sealed record NetworkDeskModel(
+    NetworkView Network, ImmutableArray<MembershipView> Memberships, bool MayPost, ImmutableArray<UpdateSummary> News, string? Older);
+
+/// <summary>An organisation's networks, and their memberships.</summary>
+internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    public const string Path = "/desk/{organisation}/nettverk";
+
+    private const int PageSize = 10;
+
+    public static DeskMenuEntry MenuOfCentres { get; } = new(4, "/nettverk", at => at.Site.Words.Networks)
+    {
+        Help = words => words.HelpWithNetworks,
+        IsMore = true,
+    };
+
+    /// <summary>Networks are what a member comes for, and its menu has room.</summary>
+    public static DeskMenuEntry MenuOfMembers { get; } = MenuOfCentres with { IsMore = false, IsFor = at => !at.IsCentre };
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("ownNetworksPage", "GET", Path, Role.Reader, List),
+        new("ownNetworkPage", "GET", Path + "/{id}", Role.Reader, DeskHandlers.With<NetworkId>(Show)),
+        new("inviteToNetwork", "POST", Path + "/{id}/inviter", Role.Leader, DeskHandlers.With<NetworkId>(Invite)),
+        new("changeMembership", "POST", Path + "/{id}/medlemskap", Role.Leader, DeskHandlers.With<NetworkId>(Change))
+        {
+            Buttons = ["ja", "nei", "sok", .. MembershipView.Roles],
+        },
+    ];
+
+    public static string AddressOf(DeskContext at, NetworkId network) => $"{at.Home}/nettverk/{network}";
+
+    /// <summary>Invites the ticked organisations, and returns the first refusal. One refusal does not stop the others.</summary>
+    public static async Task<Refusal?> InviteTicked(DeskRequest request, NetworkId network)
+    {
+        Refusal? refusal = null;
+        foreach (var organisation in request.Centres("hvem").AddRange(request.Members("hvem")))
+        {
+            // Not the caller's token: a browser that leaves must not stop the list halfway.
+            var invited = await request.At.Grains.Membership(network, organisation)
+                .Invite(request.Command($":{organisation}"), request.LineOrNull("rolle") ?? "member", CancellationToken.None);
+            refusal ??= invited.Refusal;
+        }
+
+        return refusal;
+    }
+
+    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.Desk<OwnNetworksPage>(request.At, await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation));
+
+    private async Task<DeskResponse> Show(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    {
+        if ((await grains.Network(id).Get(cancellation)).Value is not { } network)
+        {
+            return request.ToSection();
+        }
+
+        var memberships = await AllPages.Read<MembershipView>(
+            (last, limit) => grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation));
+        var open = await grains.NetworkQueries.OpenTo(request.Organisation, cancellation);
+
+        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update) ? new UpdateCursor(dated, update) : null;
+        var found = await grains.UpdateQueries.List(request.By, UpdateFilter.Published with { Network = id }, before, PageSize + 1, cancellation);
+        ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
+        var older = found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
+
+        NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older);
+        return await renderer.Desk<OwnNetworkPage>(request.At, model);
+    }
+
+    private async Task<DeskResponse> Invite(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    {
+        var refusal = request.Has("hvem") ? await InviteTicked(request, id) : DeskWords.Unreadable(request.At.Words.ChooseMembers);
+        return refusal is null ? DeskResponse.To(AddressOf(request.At, id), "invitert") : await Show(request.With(refusal), id, cancellation);
+    }
+
+    private async Task<DeskResponse> Change(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    {
+        var member = OrganisationId.TryFrom(request.Text("medlem"), out var named) ? named : request.Organisation;
+        var membership = grains.Membership(id, member);
+
+        // Without the version, a late "no" would end a membership that a colleague has just accepted.
+        var command = request.Command(expected: request.Number("versjon"));
+        var outcome = request.Button switch
+        {
+            "ja" => await membership.Accept(command, since: null, cancellation),
+            "nei" => await membership.End(command, cancellation),
+            "sok" => await membership.Apply(command, "member", cancellation),
+            var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(command, role, cancellation),
+            _ => request.At.Words.UnknownButton,
+        };
+        return outcome.Succeeded
+            ? DeskResponse.To(AddressOf(request.At, id), "lagret")
+            : await Show(request.With(outcome.Refusal), id, cancellation);
+    }
+}

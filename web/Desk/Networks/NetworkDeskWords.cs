@@ -1,0 +1,162 @@
+using NetworkBackend.Networks;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Networks;
+
+namespace NetworkBackend.Web.Desk.Networks;
+
+/// <summary>The texts of the desk about networks.</summary>
+internal static class NetworkDeskWords
+{
+    extension(DeskWords words)
+    {
+        public string StartNetwork => words["Start et nettverk", "Start eit nettverk", "Start a network"];
+        public string StartAndInvite => words["Start nettverket", "Start nettverket", "Start the network"];
+        public string YouWillCoordinate => words[
+            "Dere blir koordinator, og nettverket får en side på nettstedet.",
+            "De blir koordinator, og nettverket får ei side på nettstaden.",
+            "You become its coordinator, and the network gets a page on the site."];
+        public string InNoNetwork => words[
+            "Dere er ikke med i noe nettverk ennå.",
+            "De er ikkje med i noko nettverk enno.",
+            "You are not in any network yet."];
+        public string OtherNetworks => words["Andre nettverk", "Andre nettverk", "Other networks"];
+        public string EditNetwork => words[
+            "Rett formål, mål og kontakt",
+            "Rett føremål, mål og kontakt",
+            "Edit purpose, goals and contact"];
+        public string NetworkPurpose => words[
+            "Hva er nettverket til for?",
+            "Kva er nettverket til for?",
+            "What is the network for?"];
+        public string KindOfNetwork => words["Hva slags nettverk?", "Kva slags nettverk?", "What kind of network?"];
+        public string GoalsAndPeriod => words[
+            "Mål, periode og kontakt",
+            "Mål, periode og kontakt",
+            "Goals, period and contact"];
+        public string NetworkPeriod => words["Periode", "Periode", "Period"];
+        public string NetworkBegins => words["Første dag", "Første dag", "First day"];
+        public string NetworkEnds => words["Siste dag", "Siste dag", "Last day"];
+        public string ChooseDayOrNone => words[
+            "Velg en dato, eller la feltet stå tomt.",
+            "Vel ein dato, eller lat feltet stå tomt.",
+            "Choose a date, or leave the field empty."];
+        public string WhomToContact => words[
+            "Hvem kan folk kontakte?",
+            "Kven kan folk kontakte?",
+            "Whom can people contact?"];
+        public string LetMembersPublish => words[
+            "Også de som ikke er sentre, kan legge ut saker og aktiviteter",
+            "Også dei som ikkje er senter, kan leggje ut saker og aktivitetar",
+            "Members that are not centres may also post updates and activities"];
+        public string WhomToInvite => words[
+            "Hvem vil dere invitere?",
+            "Kven vil de invitere?",
+            "Whom do you want to invite?"];
+        public string InviteMore => words["Inviter flere", "Inviter fleire", "Invite more"];
+        public string SendInvitations => words["Inviter", "Inviter", "Invite"];
+        public string OperatorAddsOrganisations => words[
+            "Mangler noen? Den som drifter, legger til nye organisasjoner.",
+            "Manglar nokon? Den som driftar, legg til nye organisasjonar.",
+            "Is someone missing? The operator adds new organisations."];
+        public string JoinNetwork => words["Ja, vi blir med", "Ja, vi blir med", "Yes, we will join"];
+        public string ApplyToJoin => words["Søk om å bli med", "Søk om å bli med", "Apply to join"];
+        public string WithdrawApplication => words["Trekk søknaden", "Trekk søknaden", "Withdraw the application"];
+        public string WithdrawInvitation => words[
+            "Trekk invitasjonen",
+            "Trekk invitasjonen",
+            "Withdraw the invitation"];
+        public string AdmitApplicant => words["Ta dem med", "Ta dei med", "Let them join"];
+        public string LeaveNetwork => words["Gå ut av nettverket", "Gå ut av nettverket", "Leave the network"];
+        public string LeavingNetworkMeans => words[
+            "Det dere har lagt ut, blir stående. Dere kan ikke legge ut mer her, eller lese saker for medlemmer.",
+            "Det de har lagt ut, blir ståande. De kan ikkje leggje ut meir her, eller lese saker for medlemmer.",
+            "What you have posted stays. You can no longer post here, or read news for members."];
+        public string ConfirmLeaving => words["Ja, gå ut", "Ja, gå ut", "Yes, leave"];
+        public string LeaderAnswers => words[
+            "En leder hos dere svarer på dette.",
+            "Ein leiar hos dykk svarar på dette.",
+            "One of your leaders answers this."];
+        public string InvitedAs(string role) => words[
+            $"Invitert som {role}",
+            $"Invitert som {role}",
+            $"Invited as {role}"];
+        public string AppliesAs(string role) => words[
+            $"Søker om å bli {role}",
+            $"Søkjer om å bli {role}",
+            $"Applies to join as {role}"];
+        public string MakeRole(string role) => words[$"Gjør til {role}", $"Gjer til {role}", $"Make {role}"];
+        public string HasLeftOrDeclined => words["Ikke med", "Ikkje med", "Not taking part"];
+        public string NewsInNetwork => words["Saker i nettverket", "Saker i nettverket", "Updates in the network"];
+        public string NothingPosted => words[
+            "Ingen har lagt ut noe her ennå.",
+            "Ingen har lagt ut noko her enno.",
+            "Nobody has posted anything here yet."];
+        public string MembersOnly => words["Bare for medlemmer", "Berre for medlemmer", "Members only"];
+        public string OnlyForMembers => words[
+            "Bare for dem som er med i nettverket",
+            "Berre for dei som er med i nettverket",
+            "Only for those who are in the network"];
+        public string MembersSeeIt => words[
+            "Saker som bare er for medlemmer, vises ikke på nettstedet.",
+            "Saker som berre er for medlemmer, blir ikkje viste på nettstaden.",
+            "Updates for members only do not appear on the site."];
+        public string CentresPostHere => words[
+            "Her legger bare sentrene ut. Koordinatoren kan åpne for alle som er med.",
+            "Her legg berre sentera ut. Koordinatoren kan opne for alle som er med.",
+            "Only centres post here. The coordinator can let all members post."];
+        public string NeedsOpenNetwork => words[
+            "For å legge ut noe selv må dere være med i et nettverk som åpner for det. Spør koordinatoren.",
+            "For å leggje ut noko sjølve må de vere med i eit nettverk som opnar for det. Spør koordinatoren.",
+            "To post under your own name, you must be in a network that allows it. Ask its coordinator."];
+        public string AlsoNational(string name) => words[
+            $"Vis hos {name} hvis dere spør andre, og alle er med der",
+            $"Vis hos {name} om de spør andre, og alle er med der",
+            $"Show in {name} if you ask others, and all belong to it"];
+        public string AskMembers => words[
+            "Kommuner og andre organisasjoner",
+            "Kommunar og andre organisasjonar",
+            "Municipalities and other organisations"];
+        public string TakeOut => words["Ta ut", "Ta ut", "Remove"];
+        public string TakeOutOfNetwork => words[
+            "Ta ut av nettverket",
+            "Ta ut av nettverket",
+            "Remove from the network"];
+        public string WhyTakeOut => words[
+            "Hvorfor? Bare de som la det ut, ser svaret.",
+            "Kvifor? Berre dei som la det ut, ser svaret.",
+            "Why? Only those who posted it see your answer."];
+        public string TakingOutMeans => words[
+            "Dette kan ikke angres. En sak fra et medlem, eller bare for medlemmer, trekkes tilbake hvis den ikke har flere nettverk.",
+            "Dette kan ikkje angrast. Ei sak frå ein medlem, eller berre for medlemmer, blir trekt tilbake om ho ikkje har fleire nettverk.",
+            "This cannot be undone. An update by a member, or for members only, is withdrawn if it has no other network."];
+        public string TakenOutOf(string name) => words[
+            $"Koordinatoren har tatt dette ut av {name}.",
+            $"Koordinatoren har teke dette ut av {name}.",
+            $"The coordinator has removed this from {name}."];
+        public string EraseRemovalReason => words["Slett begrunnelsen", "Slett grunngivinga", "Erase the reason"];
+        public string OurOrganisation => words["Organisasjonen", "Organisasjonen", "Organisation"];
+        public string ContactsAndReach => words[
+            "Recoverykontakter, og hvordan folk når dem",
+            "Recoverykontaktar, og korleis folk når dei",
+            "Recovery contacts, and how people reach them"];
+        public string ProfileIsPublic => words[
+            "Alle kan lese dette, så spør dem du nevner. Det du tar bort, slettes for godt når du lagrer.",
+            "Alle kan lese dette, så spør dei du nemner. Det du tek bort, blir sletta for godt når du lagrar.",
+            "Everyone can read this, so ask those whom you name. What you remove is erased for good when you save."];
+    }
+
+    /// <summary>The state and role of a membership, in a few words.</summary>
+    public static string Describe(this DeskContext at, MembershipView membership)
+    {
+        var role = at.Site.Words.RoleOf(membership.Role);
+        return membership.State switch
+        {
+            MembershipState.Active => NorwegianDates.Capital(role),
+            MembershipState.Invited => at.Words.InvitedAs(role),
+            MembershipState.Applied => at.Words.AppliesAs(role),
+            _ => at.Words.HasLeftOrDeclined,
+        };
+    }
+}

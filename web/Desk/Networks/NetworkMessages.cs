@@ -1,0 +1,114 @@
+using System.Collections.Immutable;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Networks;
+
+internal sealed class NetworkMessages : IDeskMessages
+{
+    public ImmutableArray<DeskMessage> Tasks =>
+    [
+        new(
+            "membership.invited",
+            "Vil dere være med i nettverket?",
+            "Vil de vere med i nettverket?",
+            "Will you join the network?"),
+        new(
+            "membership.applied",
+            "Noen søker om å bli med",
+            "Nokon søkjer om å bli med",
+            "Someone has applied to join"),
+        new("network.removed", "Tatt ut av et nettverk", "Teke ut av eit nettverk", "Removed from a network"),
+    ];
+
+    public ImmutableArray<DeskMessage> Done =>
+    [
+        new("nettverk-startet", "Nettverket er startet.", "Nettverket er starta.", "The network has started."),
+        new(
+            "invitert",
+            "De er invitert, og ser det blant oppgavene sine.",
+            "Dei er inviterte, og ser det blant oppgåvene sine.",
+            "They are invited, and see it among their tasks."),
+        new("tatt-ut", "Tatt ut av nettverket.", "Teke ut av nettverket.", "Removed from the network."),
+    ];
+
+    public ImmutableArray<DeskMessage> Refusals =>
+    [
+        new(
+            "network.name_taken",
+            "Navnet er i bruk. Velg et annet.",
+            "Namnet er i bruk. Vel eit anna.",
+            "This name is in use. Choose another one."),
+        new(
+            "network.no_end",
+            "Et læringsnettverk trenger en siste dag.",
+            "Eit læringsnettverk treng ein siste dag.",
+            "A learning network needs a last day."),
+        new(
+            "network.dates",
+            "Siste dag er før første dag.",
+            "Siste dag er før første dag.",
+            "The last day is before the first day."),
+        new(
+            "network.ends_in_the_past",
+            "Siste dag har vært. Velg i dag eller senere.",
+            "Siste dag har vore. Vel i dag eller seinare.",
+            "The last day has passed. Choose today or later."),
+        new(
+            "network.not_operator",
+            "Dette kan ikke dere endre. Spør koordinatoren eller den som drifter.",
+            "Dette kan ikkje de endre. Spør koordinatoren eller den som driftar.",
+            "You cannot change this. Ask the coordinator or the operator."),
+        new(
+            "network.centres_only",
+            "Bare sentre kan legge ut i dette nettverket. Spør koordinatoren.",
+            "Berre senter kan leggje ut i dette nettverket. Spør koordinatoren.",
+            "Only centres can post in this network. Ask its coordinator."),
+        new(
+            "network.removed",
+            "Koordinatoren har tatt dette ut av nettverket for godt.",
+            "Koordinatoren har teke dette ut av nettverket for godt.",
+            "The coordinator has removed this from the network for good."),
+        new("network.closed", "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."),
+        new(
+            "update.members_of_nothing",
+            "Kryss av for nettverket som skal få lese saken.",
+            "Kryss av for nettverket som skal få lese saka.",
+            "Tick the network that is to read the update."),
+        new(
+            "update.audience_fixed",
+            "Saken kan ikke få flere lesere nå. Skriv en ny sak til dem.",
+            "Saka kan ikkje få fleire lesarar no. Skriv ei ny sak til dei.",
+            "The update cannot get more readers now. Write a new one for them."),
+        new(
+            "member.organisation_number",
+            "Organisasjonsnummeret stemmer ikke.",
+            "Organisasjonsnummeret stemmer ikkje.",
+            "The organisation number is not valid."),
+        new(
+            "member.number_taken",
+            "En annen organisasjon har dette nummeret.",
+            "Ein annan organisasjon har dette nummeret.",
+            "Another organisation has this number."),
+        new("network.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Please say why."),
+        new(
+            "membership.not_coordinator",
+            "Bare en leder hos koordinatoren kan gjøre dette.",
+            "Berre ein leiar hos koordinatoren kan gjere dette.",
+            "Only a leader of the coordinator can do this."),
+        new(
+            "membership.last_coordinator",
+            "Nettverket må ha en koordinator. Gjør noen andre til koordinator først.",
+            "Nettverket må ha ein koordinator. Gjer nokon andre til koordinator først.",
+            "The network needs a coordinator. Make someone else a coordinator first."),
+        new(
+            "member.site",
+            "Nettstedet må være en hel adresse.",
+            "Nettstaden må vere ei heil adresse.",
+            "The website must be a full address."),
+        new(
+            "update.owner_not_a_centre",
+            "Kryss av for nettverket som saken hører til.",
+            "Kryss av for nettverket som saka høyrer til.",
+            "Tick the network that the update belongs to."),
+    ];
+}

@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Networks;
+
+/// <summary>An item that a coordinator is about to remove from its network.</summary>
+/// <param name="Network">The network.</param>
+/// <param name="Id">The item's id.</param>
+/// <param name="Title">Its title.</param>
+/// <param name="Consequence">What happens to it, in words.</param>
+/// <param name="Remove">The command of its grain.</param>
+public sealed record RemovableItem(
+    NetworkId Network, string Id, string Title, string Consequence,
+    Func<Command, NetworkRemoval, CancellationToken, Task<Outcome<NetworkRemoval>>> Remove);
+
+/// <summary>Lets coordinators remove their network from an item.</summary>
+internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    private const string Path = NetworkDeskPages.Path + "/{id}/ta-ut/{item}";
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("networkRemovalPage", "GET", Path, Role.Leader, renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)),
+        new("removeFromNetwork", "POST", Path, Role.Leader, DeskHandlers.With<RemovableItem>(Find, Remove)),
+    ];
+
+    private async Task<RemovableItem?> Find(DeskRequest request, CancellationToken cancellation)
+    {
+        var words = request.At.Words;
+        if (request.Id<NetworkId>() is not { } network)
+        {
+            return null;
+        }
+
+        if (request.Id<UpdateId>("item") is { } update)
+        {
+            var grain = grains.Update(update);
+            var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
+            return text is null ? null : new(network, update.Value, text.Title, words.TakingOutMeans, grain.RemoveNetwork);
+        }
+
+        return null;
+    }
+
+    private async Task<DeskResponse> Remove(DeskRequest request, RemovableItem item, CancellationToken cancellation)
+    {
+        var removed = await item.Remove(request.Command(), new(item.Network, request.Text("grunn")), cancellation);
+        return removed.Succeeded
+            ? DeskResponse.To(NetworkDeskPages.AddressOf(request.At, item.Network), "tatt-ut")
+            : await renderer.Desk<NetworkRemovalPage>(request.At.With(removed.Refusal), item);
+    }
+}

@@ -1,0 +1,42 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Setup;
+
+/// <summary>The texts about a pasted list of organisations.</summary>
+internal static class OrganisationListWords
+{
+    extension(DeskWords words)
+    {
+        public string PasteOrganisations => words[
+            "Lim inn en liste med organisasjoner",
+            "Lim inn ei liste med organisasjonar",
+            "Paste a list of organisations"];
+        public string OrganisationLines => words[
+            "Ett navn på hver linje",
+            "Eitt namn på kvar linje",
+            "One name on each line"];
+        public string OrganisationColumns => words[
+            "Slag og organisasjonsnummer kan stå etter navnet, med semikolon mellom eller som kolonner fra et regneark.",
+            "Slag og organisasjonsnummer kan stå etter namnet, med semikolon mellom eller som kolonnar frå eit rekneark.",
+            "Kind and organisation number can follow the name, after semicolons or as columns from a spreadsheet."];
+        public string KindOfTheRest => words[
+            "Slag, der linjen ikke sier noe",
+            "Slag, der linja ikkje seier noko",
+            "Kind, where the line does not say"];
+        public string CheckOrganisations => words["Se over listen", "Sjå over lista", "Check the list"];
+        public string AddOrganisations => words["Legg til de nye", "Legg til dei nye", "Add the new ones"];
+        public string IsThereAlready => words["Er lagt til", "Er lagd til", "Added"];
+        public string AddressIsTaken => words[
+            "Navnet ligner for mye på et annet. Legg til denne for seg.",
+            "Namnet liknar for mykje på eit anna. Legg til denne for seg.",
+            "The name is too like another one. Add this one separately."];
+        public string UnknownCell(string cell) => words[
+            $"«{cell}» er verken et slag eller et organisasjonsnummer.",
+            $"«{cell}» er verken eit slag eller eit organisasjonsnummer.",
+            $"‘{cell}’ is neither a kind nor an organisation number."];
+        public string SomeLinesRemain => words[
+            "Noen linjer er ikke lagt til. Rett dem, og prøv igjen.",
+            "Nokre linjer er ikkje lagde til. Rett dei, og prøv igjen.",
+            "Some lines were not added. Correct them, and try again."];
+    }
+}

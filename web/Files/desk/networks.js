@@ -1,0 +1,28 @@
+// Shows the networks of a joint item, and ticks the national one while all who are asked belong to it.
+// Once the writer has chosen, the choice is theirs.
+
+for (const fold of document.querySelectorAll('[data-invited]')) {
+  const form = fold.closest('form');
+  const invited = fold.getAttribute('data-invited');
+  const members = fold.getAttribute('data-members')?.split(' ') ?? [];
+  /** @type {HTMLInputElement | null} */
+  const national = fold.querySelector(`[value="${fold.getAttribute('data-national')}"]`);
+  /** @type {HTMLInputElement | null} */
+  const none = fold.querySelector('[value=""]');
+  // An open fold shows a choice from before, such as that of a refused form.
+  let hasChosen = fold.hasAttribute('open');
+
+  const suggest = () => {
+    const asked = [...(form?.querySelectorAll(`[name="${invited}"]:checked`) ?? [])];
+    if (asked.length > 0) fold.setAttribute('open', '');
+    if (!national || hasChosen) return;
+    national.checked = asked.length > 0 && asked.every((box) => members.includes(box.getAttribute('value') ?? ''));
+    if (none) none.checked = !national.checked;
+  };
+
+  fold.addEventListener('input', () => {
+    hasChosen = true;
+  });
+  for (const box of form?.querySelectorAll(`[name="${invited}"]`) ?? []) box.addEventListener('input', suggest);
+  if (fold.hasAttribute('data-fresh')) suggest();
+}

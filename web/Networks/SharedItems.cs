@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Feeds;
+using NetworkBackend.Selections;
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Updates;
+
+namespace NetworkBackend.Web.Networks;
+
+/// <summary>The newest public items of a network or a member organisation.</summary>
+/// <param name="Feed">Its feed, which says whose they are.</param>
+/// <param name="Coming">The next date of each activity and offering.</param>
+/// <param name="News">Updates, without those that the page shows in another way.</param>
+/// <param name="Materials">Reports, guides and films.</param>
+public sealed record SharedItems(
+    FeedId Feed, ImmutableArray<Occurrence> Coming, ImmutableArray<FeedEntry> News, ImmutableArray<UpdateSummary> Materials)
+{
+    private const int Shown = 6;
+    private const int LookedThrough = 30;
+
+    /// <summary>The parameter that selects these items in feeds and calendars.</summary>
+    public string FeedQuery => Feed.Network is { } network ? $"network={network}" : $"member={Feed.Member}";
+
+    /// <summary>The same for the lists of the site.</summary>
+    public string SiteQuery => Feed.Network is { } network ? $"nettverk={network}" : $"medlem={Feed.Member}";
+
+    internal static async Task<SharedItems> Of(FeedId feed, IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+    {
+        Selection selection = feed.Network is { } network ? new() { Networks = [network] } : new() { Members = [feed.Member!.Value] };
+        var days = AgendaSelection.Coming(at.Today) with { Selection = selection, WithoutCancelled = true, IsFirstOfEach = true };
+        var coming = await grains.AgendaQueries.Read(days, null, Shown, cancellation);
+
+        var filter = UpdateFilter.Published with { Selection = selection, IsMaterial = true };
+        var materials = await grains.UpdateQueries.List(Caller.Public, filter, before: null, Shown, cancellation);
+
+        var entries = await grains.FeedQueries.Page(feed, long.MaxValue, LookedThrough, cancellation);
+        var news = (await grains.WithoutActivities(entries, cancellation)).ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
+        return new(feed, coming.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));
+    }
+}

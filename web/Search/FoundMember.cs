@@ -1,0 +1,28 @@
+using System.Collections.Immutable;
+using NetworkBackend.Feeds;
+using NetworkBackend.Members;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Networks;
+
+namespace NetworkBackend.Web.Search;
+
+/// <summary>A member organisation that somebody searched for, with its newest items. Their texts need not name it.</summary>
+public sealed record FoundMember(OrganisationId Id, SharedItems Items)
+{
+    /// <summary>A word that fits more names, such as "kommune", names nobody.</summary>
+    private const int Most = 2;
+
+    internal static async Task<ImmutableArray<FoundMember>> Named(
+        string words, IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+    {
+        var beginning = $"{SiteLinks.Slug(words)}-";
+        var named = at.Partners.Where(it => $"{SiteLinks.Slug(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal)).ToArray();
+        List<FoundMember> found = [];
+        foreach (var (id, _) in named.Length <= Most ? named : [])
+        {
+            found.Add(new(id, await SharedItems.Of(FeedId.OfMember(id), grains, at, cancellation)));
+        }
+
+        return [.. found];
+    }
+}
