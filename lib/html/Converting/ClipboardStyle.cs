@@ -17,6 +17,7 @@ internal static partial class ClipboardStyle
             hidden.Remove();
         }
 
+        ListLabels.Apply(body);
         MakeLists(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
         {
@@ -57,8 +58,9 @@ internal static partial class ClipboardStyle
             }
 
             var level = int.Parse(found.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
-            var bullet = paragraph.QuerySelector("[style*='mso-list:Ignore'], [style*='mso-list: Ignore']");
-            var number = Number().Match(bullet?.TextContent ?? "");
+            var bullet = LabelOf(paragraph);
+            var label = bullet is null || IsBullet(bullet) ? "" : bullet.TextContent.Trim();
+            var number = Number().Match(label);
             var name = number.Success ? "ol" : "ul";
             bullet?.Remove();
             if (last is null || Before(paragraph) != last)
@@ -74,11 +76,6 @@ internal static partial class ClipboardStyle
             if (!open.TryPeek(out var outer) || outer.Level < level)
             {
                 var list = paragraph.Owner!.CreateElement(name);
-                if (number.Groups[1].Success)
-                {
-                    list.SetAttribute("start", number.Groups[1].Value);
-                }
-
                 if (outer.List is null)
                 {
                     paragraph.Parent!.InsertBefore(list, paragraph);
@@ -94,9 +91,34 @@ internal static partial class ClipboardStyle
 
             var item = paragraph.Owner!.CreateElement("li");
             item.Append([.. paragraph.ChildNodes]);
+            if (number.Success)
+            {
+                item.SetAttribute("value", number.Groups[1].Value);
+            }
+            else if (label.Length > 0)
+            {
+                ListLabels.Write(item, label);
+            }
+
             open.Peek().List.AppendChild(item);
             paragraph.Remove();
         }
+    }
+
+    /// <summary>Word breaks long lines, also within a style.</summary>
+    private static IElement? LabelOf(IElement paragraph) =>
+        paragraph.QuerySelectorAll("[style]").FirstOrDefault(it => Ignored().IsMatch(it.GetAttribute("style")!));
+
+    /// <summary>Many of Word's bullets are letters in a font of symbols.</summary>
+    private static bool IsBullet(IElement label)
+    {
+        if (label.TextContent.Trim() is not [var only])
+        {
+            return false;
+        }
+
+        var styles = label.GetAttribute("style") + label.ParentElement?.GetAttribute("style");
+        return only == 'o' || !char.IsAsciiLetterOrDigit(only) || SymbolFont().IsMatch(styles);
     }
 
     /// <summary>The node before a paragraph, but for white space.</summary>
@@ -111,10 +133,16 @@ internal static partial class ClipboardStyle
         return before;
     }
 
-    [GeneratedRegex(@"mso-list:\s*l\d+ level(\d)")]
+    [GeneratedRegex(@"mso-list:\s*l\d+\s+level(\d)")]
     private static partial Regex ListLevel();
 
-    [GeneratedRegex(@"^\s*(?:(\d{1,9})|[a-zæøå]{1,4})[.)]", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"mso-list:\s*Ignore", RegexOptions.IgnoreCase)]
+    private static partial Regex Ignored();
+
+    [GeneratedRegex("Symbol|Wingdings|Webdings", RegexOptions.IgnoreCase)]
+    private static partial Regex SymbolFont();
+
+    [GeneratedRegex(@"^([1-9][0-9]{0,8})\.$")]
     private static partial Regex Number();
 
     [GeneratedRegex(@"font-weight:\s*(\w+)", RegexOptions.IgnoreCase)]

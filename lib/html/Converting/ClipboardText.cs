@@ -40,6 +40,9 @@ internal static partial class ClipboardText
     private static string AsTyped(TextBlock block)
     {
         var exact = Heading().Replace(block.Markdown, "## ");
+
+        // An item that stands alone shows its marker as it is written, and the author saw a full stop.
+        exact = BracketMarker().Replace(exact, "$1. ");
         var links = exact.Replace("\\\n", "\n", StringComparison.Ordinal);
         links = WholeAddress().Replace(Target().Replace(links, "]($1)"), "$1");
         var plain = Letters(block.Plain);
@@ -64,6 +67,10 @@ internal static partial class ClipboardText
     [GeneratedRegex(@"<(https?://[^\s()<>\\]+)>")]
     private static partial Regex WholeAddress();
 
-    [GeneratedRegex(@"\\([!-/:-@\[-`{-~])")]
+    [GeneratedRegex(@"^([ >]*[0-9]{1,9})\) ")]
+    private static partial Regex BracketMarker();
+
+    /// <summary>Not the escape in "1\)": without it, the line becomes an item of a list, which shows "1.".</summary>
+    [GeneratedRegex(@"(?!(?<=^[ >]*[0-9]{1,9})\\\))\\([!-/:-@\[-`{-~])", RegexOptions.Multiline)]
     private static partial Regex Escape();
 }

@@ -40,11 +40,14 @@ internal sealed class ListNumbers
         private int _next = Number(list, "start") ?? (list.HasAttribute("reversed") ? list.Children.Count(it => it.LocalName == "li") : 1);
 
         /// <summary>The number and delimiter of the next item.</summary>
-        public string Next(IElement item)
+        public string Next(IElement item) => all.Mark(prefix, Count(item));
+
+        /// <summary>The number of the next item.</summary>
+        public int Count(IElement item)
         {
             var number = Number(item, "value") ?? _next;
             _next = Math.Clamp(number + _step, 0, Largest);
-            return all.Mark(prefix, number);
+            return number;
         }
     }
 }

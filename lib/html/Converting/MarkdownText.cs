@@ -209,6 +209,7 @@ internal sealed partial class MarkdownText(Uri? at)
         var (outer, blocksBefore) = (_prefix, _blocks.Count);
         _prefix = _openItems.TryPeek(out var parent) ? parent.Prefix : outer;
         var mark = list.LocalName == "ol" ? _numbers.Of(list, parent.Item, _prefix).Next(item) : "- ";
+        mark = ListLabels.IsInText(item) ? "" : mark;
         string indent = new(' ', mark.Length);
         Within(indent, mark, item, depth);
         if (_blocks.Count > blocksBefore && _prefix.Length < Deepest)

@@ -1,0 +1,64 @@
+using AngleSharp.Html.Parser;
+using NetworkBackend.Html;
+using NetworkBackend.Html.Converting;
+using NetworkBackend.Shared.Exports.Markup;
+using NetworkBackend.Shared.Exports.Passages;
+
+namespace NetworkBackend.Tests.Texts;
+
+public class PastingLabelsOfLists
+{
+    [Theory]
+    [InlineData("b)", "c)"), InlineData("A.", "B."), InlineData("(iv)", "(v)"), InlineData("XVIII.", "XIX."), InlineData("æ)", "ø)")]
+    [InlineData("1)", "2)"), InlineData("2.1", "2.2"), InlineData("1.1.", "1.2."), InlineData("01.", "02."), InlineData("1", "2")]
+    [InlineData("§ 3", "§ 4"), InlineData("Tiltak 1:", "Tiltak 2:"), InlineData("[1]", "[2]"), InlineData("A", "B")]
+    [InlineData("3.", "4."), InlineData("3.", "7."), InlineData("1.", "1."), InlineData("n)", "o)")]
+    public void keeps_those_of_word(string first, string second) =>
+        AssertShown(FromWord(first, "bolig") + FromWord(second, "tvang"), $"{first} bolig {second} tvang");
+
+    [Fact]
+    public void keeps_letters_between_numbers() => AssertShown(
+        FromWord("1.", "Krav") + FromWord("a)", "bolig", 2) + FromWord("i.", "nå", 3) + FromWord("b)", "lønn", 2) + FromWord("2.", "Slutt"),
+        "1. Krav a) bolig i. nå b) lønn 2. Slutt");
+
+    [Theory]
+    [InlineData("<ol type=a start=2><li>x<li>y</ol>", "b. x c. y")]
+    [InlineData("<ol type=I reversed><li>x<li>y</ol>", "II. x I. y")]
+    [InlineData("<ol style='list-style: inside upper-alpha'><li value=26>x<li>y</ol>", "Z. x AA. y")]
+    [InlineData("<ol start=4><li style='list-style-type:lower-roman'><p><b>x</b></p></li></ol>", "iv. x")]
+    [InlineData("<ol><li>x</li><ol><li style='list-style-type:lower-alpha' aria-level=2><p>y</p></li></ol><li>z</ol>", "1. x a. y 2. z")]
+    [InlineData("<ol start=3 style='list-style-type:lower-alpha'><li data-leveltext='%1)'>x</ol>", "c) x")]
+    [InlineData("<ol start=2><li data-leveltext='%1.'>x</ol><ol><li data-aria-level=2 data-leveltext='%1.%2'>y</ol>", "2. x 2.1 y")]
+    [InlineData("<ol style='list-style:none'><li>b) x<li>c) y</ol>", "b) x c) y")]
+    [InlineData("<ul style='list-style-type:decimal'><li>x<li>y</ul>", "1. x 2. y")]
+    [InlineData("<ol start=5><li><h2>x</h2></ol>", "5. x")]
+    [InlineData("<p>1) x</p><p>2) y</p>", "1) x 2) y")]
+    public void keeps_those_of_pages_and_online_editors(string html, string expected) => AssertShown(html, expected);
+
+    private static string FromWord(string label, string text, int level = 1) =>
+        $"<p style='mso-list:l0 level{level} lfo1'><span style='mso-list:\nIgnore'>{label}<span>&nbsp; </span></span>{text}</p>";
+
+    /// <summary>In the editor, after an edit there, and in the letter, from which the public page is made.</summary>
+    private static void AssertShown(string html, string expected)
+    {
+        var pasted = ClipboardText.Markdown(html)!;
+        var edited = ClipboardText.Markdown(HtmlSanitizer.OfMarkdown(pasted))!;
+        var letter = MarkdownBlocks.Of(Passage.Of(edited, 2, "section"));
+        Assert.All([pasted, edited, letter], it => Assert.Equal(expected, Shown(it)));
+    }
+
+    private static string Shown(string markdown)
+    {
+        var page = new HtmlParser().ParseDocument(HtmlSanitizer.OfMarkdown(markdown).Replace("<", " <", StringComparison.Ordinal));
+        foreach (var list in page.QuerySelectorAll("ol, ul"))
+        {
+            var number = int.TryParse(list.GetAttribute("start"), out var start) ? start : 1;
+            foreach (var item in list.Children)
+            {
+                item.Prepend(page.CreateTextNode(list.LocalName == "ol" ? $"{number++}. " : "• "));
+            }
+        }
+
+        return string.Join(' ', page.Body!.TextContent.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+    }
+}
