@@ -17,9 +17,9 @@ internal static class ConsultationWords
         public string InShort => words["Kort sagt", "Kort sagt", "In short"];
         public string DownloadAnswer => words["Last ned svaret", "Last ned svaret", "Download the response"];
         public string AskUs => words[
-            "Vil du spørre oss om svaret?",
-            "Vil du spørje oss om svaret?",
-            "Would you like to ask us about the response?"];
+            "Vil du spørre oss om dette?",
+            "Vil du spørje oss om dette?",
+            "Would you like to ask us about this?"];
         public string Responses => words["Høringssvar", "Høyringssvar", "Responses"];
         public string NoResponses => words[
             "Det er ingen høringer her ennå.",
@@ -52,11 +52,19 @@ internal static class ConsultationWords
             "Ett senter har skrevet under", "Eitt senter har skrive under", "One centre has signed"]
             : $"{number} {words["sentre har skrevet under", "senter har skrive under", "centres have signed"]}";
 
+        /// <summary>A municipality that has signed is not counted as a centre.</summary>
+        public string Signed(SubmissionView sent, SiteContext at) => at.Partners.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
+            ? $"{Signatures(sent)} {words["har skrevet under", "har skrive under", "signed"]}"
+            : words.Signed(Signatures(sent));
+
         /// <summary>Where the response stands, in one line.</summary>
         public string Briefly(SignedConsultation it, SiteContext at) => it switch
         {
-            { Submission: { IsUnsent: true } made } => $"{words.Signed(Signatures(made))}. {words.IsReady}",
-            { Submission: { } sent } => $"{words.Signed(Signatures(sent))}. {words.AnsweredAt} {NorwegianDates.Day(sent.SentAt, words, at.Now)}",
+            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DatesOf(it.Consultation, at),
+            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: { } agreed } =>
+                $"{words.Signed(agreed, at)}. {words.DatesOf(it.Consultation, at)}",
+            { Submission: { IsUnsent: true } made } => $"{words.Signed(made, at)}. {words.IsReady}",
+            { Submission: { } sent } => $"{words.Signed(sent, at)}. {words.AnsweredAt} {NorwegianDates.Day(sent.SentAt, words, at.Now)}",
             _ => words.WhereItStands(it.Consultation, at),
         };
 

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Components;
 using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
+using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Words;
@@ -56,7 +57,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     public static ListedItem Of(SubmittedResponse response, SiteContext at) => new(
         $"responses/{response.Consultation}",
         response.Title,
-        at.Words.HaveAnswered(at.Together(response.Centres), response.Issuer),
+        at.Words.WhoWroteText(response.Kind, at.Together(response.Centres), response.Issuer),
         at.Links.Of(response.Consultation, response.Title))
     {
         Authors = [.. response.Centres.Select(at.NameOf)],
@@ -65,6 +66,20 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         WrittenInText = [response.Issuer],
         Changed = response.Changed,
     };
+
+    /// <summary>The title has the dates, because many websites show only titles.</summary>
+    public static ListedItem Of(CurrentConsultation open, SiteContext at)
+    {
+        var (id, profile) = (open.Consultation.Id, open.Consultation.Profile);
+        var dates = at.Words.DatesOf(open.Consultation, at);
+        return new($"consultations/{id}", $"{profile.Title} – {dates}", $"{profile.Issuer}. {dates}.", at.Links.Of(id, profile.Title))
+        {
+            Published = open.Registered,
+            Written = (profile.Title, "nb"),
+            WrittenInText = [profile.Issuer],
+            Changed = open.Changed,
+        };
+    }
 
     public static ListedItem Of(FeedEntry entry, SiteContext at)
     {

@@ -1,9 +1,11 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Consultations;
 using NetworkBackend.Offerings;
 using NetworkBackend.Places;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Activities;
+using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Materials;
 using NetworkBackend.Web.Offerings;
@@ -60,10 +62,10 @@ internal static class SelectionNames
         ];
     }
 
-    /// <summary>Returns what people call a kind of offering, activity or material.</summary>
+    /// <summary>Returns what people call a kind of offering, activity, material or joint text.</summary>
     public static string NameOfKind(this SiteWords words, string kind) =>
         Named<OfferingKind>(kind, it => words.Of(it)) ?? Named<ActivityKind>(kind, it => words.Of(it))
-        ?? Named<MaterialKind>(kind, it => words.Of(it)) ?? kind;
+        ?? Named<MaterialKind>(kind, it => words.Of(it)) ?? Named<JointTextKind>(kind, it => words.Of(it)) ?? kind;
 
     private static string? Named<T>(string kind, Func<T, string> nameOf) where T : struct, Enum =>
         Enum.GetValues<T>().Where(it => SelectionRules.NameOf(it) == kind).Select(nameOf).FirstOrDefault();

@@ -26,7 +26,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public const string TypedTagsParameter = "tags";
 
     public static ImmutableArray<PublicList> Lists { get; } =
-        [PublicList.Of(FeedId.All), PublicList.Of(FeedId.Joint), PublicList.Agenda, PublicList.Responses];
+        [PublicList.Of(FeedId.All), PublicList.Of(FeedId.Joint), PublicList.Agenda, PublicList.Responses, PublicList.Consultations];
 
     public Selection Selection => Reader.Selection;
 
@@ -45,10 +45,10 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public static ShareChoice Of(PublicList list, params (string Name, string? Value)[] parameters) =>
         Of(list, parameters.ToLookup(it => it.Name, it => it.Value ?? ""));
 
-    /// <summary>The same for another list, which has kinds of its own. Only the agenda's period lies ahead.</summary>
+    /// <summary>The same for another list, which has kinds of its own. A period that lies ahead does not suit a list of what has been.</summary>
     public ShareChoice For(PublicList other)
     {
-        var keepsPeriod = (List == PublicList.Agenda) == (other == PublicList.Agenda);
+        var keepsPeriod = LiesAhead(List) == LiesAhead(other);
         var parts = keepsPeriod ? Without("kind") : Without("kind", "from", "to");
         return Of(other, SelectionReader.Split(string.Join('&', parts)));
     }
@@ -87,6 +87,8 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
             <script type="module" src="{at.Host}/site/embed.js"></script>
             """;
     }
+
+    private static bool LiesAhead(PublicList list) => list == PublicList.Agenda || list == PublicList.Consultations;
 
     private static IEnumerable<string> ValuesOf(ILookup<string, string> query, string name) =>
         name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(it => it.Split(','))) : query[name];

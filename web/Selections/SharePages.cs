@@ -57,6 +57,12 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             return agenda.Items.Select(it => ListedItem.Of(it, at));
         }
 
+        if (choice.List == PublicList.Consultations)
+        {
+            var open = await grains.ConsultationQueries.Current(selection, after: null, ShareChoice.Shown, cancellation);
+            return open.Select(it => ListedItem.Of(it, at));
+        }
+
         var responses = await grains.ConsultationQueries.Submitted(selection, before: null, ShareChoice.Shown, cancellation);
         return responses.Select(it => ListedItem.Of(it, at));
     }

@@ -9,11 +9,6 @@ internal static class ConsultationApiRules
         submission.
         """);
 
-    public static ApiRule Collisions => new([ConsultationOperations.AcceptAmendment], """
-        If the passage has changed since version `basedOn`, accepting the amendment returns `409 amendment.collides`,
-        and `collision` shows both versions.
-        """);
-
     public static ApiRule Conflicts => new([ConsultationOperations.PutSection], """
         In a `412`, `difference` compares the texts passage by passage: `yours` is the text that you sent, `theirs` is
         the current text, and `before` is the version on which both are based. If you then overwrite the current text

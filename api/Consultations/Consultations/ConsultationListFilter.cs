@@ -17,7 +17,7 @@ internal sealed record ConsultationListFilter(ConsultationState? State, Selectio
     private const int LongestUrl = 2000;
     private const int LongestReference = 100;
 
-    private static readonly SelectionRules rules = new("centre", "from", "to");
+    private static readonly SelectionRules rules = new("centre", "network", "topic", "kind", "from", "to") { Kinds = SelectionRules.Responses.Kinds };
 
     public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
@@ -42,6 +42,9 @@ internal sealed record ConsultationListFilter(ConsultationState? State, Selectio
     [
         .. found.Where(it => (State is null || it.State == State) && Selection.Covers(it.Deadline)
             && (Selection.Centres.IsEmpty || Selection.Centres.Contains(it.Owner))
+            && (Selection.Kinds.IsEmpty || Selection.Kinds.Contains(SelectionRules.NameOf(it.Profile.Kind)))
+            && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == it.Profile.Network))
+            && (Selection.Topics.IsEmpty || Selection.Topics.Any(it.Profile.Topics.Contains))
             && (Before is null || (it.Deadline, it.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0)).Take(Page.Fetch),
     ];
 
@@ -53,6 +56,7 @@ internal sealed record ConsultationListFilter(ConsultationState? State, Selectio
         builder.Takes("state", "Only consultations in this state.", typeof(ConsultationState));
         builder.TakesSelection(
             rules, "deadline",
+            ("kind", "Without it, op-eds are left out. Until one is submitted, only its parties get it."),
             ("centre", "A consultation is of the centre that registered it. Staff who name only their own also see those that it responds to."));
         builder.Takes("url", "Only current consultations with this page, also by another copy of its URL. Look here before you register one.", typeof(string),
             most: LongestUrl);

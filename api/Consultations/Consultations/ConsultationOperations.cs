@@ -22,7 +22,7 @@ internal static class ConsultationOperations
     private static readonly Access staffOfCentre = Access.Of(Role.Reader, "the centre");
 
     public static Operation DiscoverConsultation { get; } = Operation.Write(
-        "discoverConsultation", "Registers a public consultation.", "consultations.write", 201).For(editorsOfOwner);
+        "discoverConsultation", "Registers a public consultation, an oral hearing or an op-ed.", "consultations.write", 201).For(editorsOfOwner);
     public static Operation ListConsultations { get; } = Operation.Read(
         "listConsultations", "Lists the consultations, sorted by deadline, the latest first.") with { Cost = RequestCosts.Page };
     public static Operation GetConsultation { get; } = Operation.Read("getConsultation", "Returns a consultation.");
@@ -39,6 +39,15 @@ internal static class ConsultationOperations
         "reconsiderConsultation", "Takes back that a centre does not want to answer a consultation.", "consultations.write").For(editorsOfCentre);
     public static Operation BeginResponse { get; } = Operation.Write(
         "beginResponse", "Starts the joint response to a consultation.", "responses.write", 201).For(editorsOfOwnerOrCoordinator);
+    public static Operation AddParty { get; } = Operation.Write(
+        "addParty", "Adds a centre or a member organisation to the parties of a joint response.", "responses.write").For(editorsOfLead);
+    public static Operation LeaveResponse { get; } = Operation.Write(
+        "leaveResponse", "Leaves a joint response, which ends the party's verdict and its access.", "verdicts.write", 204)
+        .For(Access.Of(Role.Leader, "the party that leaves") with { NotOperators = true });
+    public static Operation HandOverResponse { get; } = Operation.Write(
+        "handOverResponse", "Makes another participating centre the lead of a joint response.", "responses.write").For(editorsOfLead);
+    public static Operation ChooseSpeakers { get; } = Operation.Write(
+        "chooseSpeakers", "Says which parties speak at an oral hearing.", "responses.write").For(editorsOfLead);
     public static Operation GetResponse { get; } = Operation.Read(
         "getResponse", "Returns a joint response. Only for participating organisations.", "responses.read").For(staffOfParticipants);
     public static Operation GetSection { get; } = Operation.Read(
@@ -79,6 +88,9 @@ internal static class ConsultationOperations
         "getAmendment", "Returns an amendment with the current text, and any conflicts.", "responses.read").For(staffOfParticipants);
     public static Operation AcceptAmendment { get; } = Operation.Write(
         "acceptAmendment", "Accepts an amendment and merges it into the current text.", "responses.write").For(editorsOfSectionOrLead);
+    public static Operation RenewAmendment { get; } = Operation.Write(
+        "renewAmendment", "Proposes an amendment that collides again, on the new text.", "responses.write", 201)
+        .For(Access.Of(Role.Editor, "the party that proposed it"));
     public static Operation RejectAmendment { get; } = Operation.Write(
         "rejectAmendment", "Rejects an amendment, with a reason.", "responses.write").For(editorsOfSectionOrLead);
     public static Operation WriteComment { get; } = Operation.Write(

@@ -8,6 +8,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Consultations;
 
@@ -64,7 +65,7 @@ internal sealed partial record ConsultationRequest
     [StringLength(ConsultationProfileLimits.Title, MinimumLength = 1)]
     public required string Title { get; init => field = TidyText.Title(value); }
 
-    /// <summary>The body that issued the consultation, for example a ministry.</summary>
+    /// <summary>The body that issued the consultation, for example a ministry. For an op-ed, its newspaper.</summary>
     [StringLength(ConsultationProfileLimits.Issuer, MinimumLength = 1)]
     public required string Issuer { get; init; }
 
@@ -86,9 +87,33 @@ internal sealed partial record ConsultationRequest
     /// <summary>The schedule of the joint response. By default, its steps end 21, 10 and 3 days before the deadline.</summary>
     public PlanRuleRecord? Plan { get; init; }
 
-    public NewConsultation ToConsultation() => new(
-        Owner, AddTextsTo(new(Title, Issuer, Reference, [.. Documents.Select(it => it.ToDocument())], Questions)), TimeInNorwayAttribute.MomentOf(Deadline),
-        Plan?.ToRule() ?? PlanRule.Usual);
+    /// <summary>What the parties write. It is fixed at creation.</summary>
+    public JointTextKind Kind { get; init; } = JointTextKind.Response;
+
+    /// <summary>When an oral hearing is held, with an offset, or without one in Norwegian local time.</summary>
+    [TimeInNorway]
+    public string? HeldAt { get; init; }
+
+    /// <summary>The network that the text is written for.</summary>
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Keys of recovery topics, see <c>GET /v1/topics</c>.</summary>
+    [MaxLength(5), Distinct, Each(1, 64)]
+    public ImmutableArray<string> Topics { get; init; } = [];
+
+    public NewConsultation ToConsultation()
+    {
+        ConsultationProfile profile = new(Title, Issuer, Reference, [.. Documents.Select(it => it.ToDocument())], Questions)
+        {
+            Kind = Kind,
+            Network = Network,
+            Topics = Topics,
+        };
+        return new(Owner, AddTextsTo(profile), TimeInNorwayAttribute.MomentOf(Deadline), Plan?.ToRule() ?? PlanRule.Usual)
+        {
+            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
+        };
+    }
 }
 
 /// <summary>A change to a consultation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
@@ -118,10 +143,29 @@ internal sealed partial record ConsultationPatch : IMergePatch
 
     public PlanRuleRecord? Plan { get; init; }
 
+    /// <summary>When an oral hearing is held. The steps of the schedule move with it.</summary>
+    [TimeInNorway]
+    public string? HeldAt { get; init; }
+
+    /// <summary>The id of the network that the text is written for. An empty string removes it.</summary>
+    [StringLength(64)]
+    public string? Network { get; init; }
+
+    /// <summary>All recovery topics. Those that you leave out are removed.</summary>
+    [MaxLength(5), Distinct, Each(1, 64)]
+    public ImmutableArray<string>? Topics { get; init; }
+
     public ConsultationChange ToChange() => new(
         Title: null, Issuer: null, Reference: null, Deadline is null ? null : TimeInNorwayAttribute.MomentOf(Deadline),
         Documents is { } documents ? [.. documents.Select(it => it.ToDocument())] : null,
-        Questions: null, Plan?.ToRule()) { Texts = ChangedTexts() };
+        Questions: null, Plan?.ToRule())
+    {
+        Texts = ChangedTexts(),
+        HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
+        Network = string.IsNullOrEmpty(Network) ? null : new(Network),
+        RemovesNetwork = Network is "",
+        Topics = Topics,
+    };
 }
 
 /// <summary>The times of the steps of a joint response, and the rule from which they are calculated.</summary>
@@ -155,6 +199,20 @@ internal sealed partial record ConsultationResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ForecastResponse? Forecast,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Declined) : ITagged
 {
+    /// <summary>What the parties write.</summary>
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>When an oral hearing is held.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? HeldAt { get; init; }
+
+    /// <summary>The network that the text is written for.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Keys of recovery topics, see <c>GET /v1/topics</c>.</summary>
+    public ImmutableArray<string> Topics { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -174,6 +232,10 @@ internal sealed partial record ConsultationResponse(
         Forecast: it.Forecast is { } ahead ? new(ahead.Signatures, ahead.Needed, ahead.Answered, ahead.Centres, ahead.DaysLeft) : null,
         Declined: it.Declined.IsEmpty ? null : it.Declined)
     {
+        Kind = it.Profile.Kind,
+        HeldAt = it.Profile.HeldAt,
+        Network = it.Profile.Network,
+        Topics = it.Profile.Topics,
         Tag = EntityTag.Of(it.Revision,
             it.Forecast is { } forecast ? string.Create(CultureInfo.InvariantCulture, $"full-{it.Version}-{forecast.DaysLeft}")
             : it.Response is not null ? "submitted"

@@ -10,6 +10,7 @@ using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Api.Consultations;
 
@@ -58,6 +59,7 @@ internal static class DiscussionEndpoints
         group.MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments).Is(ConsultationOperations.ListAmendments);
         group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment).Is(ConsultationOperations.GetAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept).Is(ConsultationOperations.AcceptAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew).Is(ConsultationOperations.RenewAmendment);
         group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject).Is(ConsultationOperations.RejectAmendment);
         group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment).Is(ConsultationOperations.WriteComment);
         group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments).Is(ConsultationOperations.ListComments);
@@ -75,10 +77,16 @@ internal static class DiscussionEndpoints
             .ToResult(sections => new SinceVerdictResponse([.. sections.Select(SectionDifferenceResponse.From)]));
 
     private static async Task<ApiResult<AmendmentShownResponse>> Propose(
-        ConsultationId id, int number, Write<AmendmentRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id, int number, Write<AmendmentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        Created(id, await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation));
+
+    private static async Task<ApiResult<AmendmentShownResponse>> Renew(
+        ConsultationId id, int number, Write<RenewAmendmentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        Created(id, await grains.Consultation(id).RenewAmendment(write.Command, number, write.Body.BasedOn, cancellation));
+
+    private static ApiResult<AmendmentShownResponse> Created(ConsultationId id, Outcome<AmendmentShown> proposed)
     {
-        var answer = (await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation))
-            .ToResult(AmendmentShownResponse.From);
+        var answer = proposed.ToResult(AmendmentShownResponse.From);
         return answer with
         {
             Status = StatusCodes.Status201Created,

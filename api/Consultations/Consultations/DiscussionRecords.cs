@@ -31,6 +31,14 @@ internal sealed record AmendmentRequest
     public ProposedAmendment ToAmendment() => new(BasedOn, From, To, Replacement);
 }
 
+/// <summary>An amendment to propose again.</summary>
+internal sealed record RenewAmendmentRequest
+{
+    /// <summary>The section's version that you have read. Where the amendment collides with it, the amendment's words replace it.</summary>
+    [Range(1, 1_000_000)]
+    public required int BasedOn { get; init; }
+}
+
 /// <summary>A comment on a section.</summary>
 internal sealed record CommentRequest
 {
@@ -76,6 +84,10 @@ internal sealed record AmendmentResponse(
     OrganisationId? Organisation,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason)
 {
+    /// <summary>The amendment that it proposes again.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Renews { get; init; }
+
     public static AmendmentResponse Of(AmendmentView it) => new(
         Id: it.Id,
         Section: it.Section,
@@ -87,7 +99,10 @@ internal sealed record AmendmentResponse(
         At: it.At,
         Person: it.Person,
         Organisation: it.Organisation,
-        Reason: it.Reason);
+        Reason: it.Reason)
+    {
+        Renews = it.Renews,
+    };
 }
 
 /// <summary>An amendment with its effect on the text.</summary>

@@ -8,6 +8,7 @@ using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Persons;
 
 namespace NetworkBackend.Api.Consultations;
@@ -81,7 +82,17 @@ internal sealed record ResponseRequest
     [MaxLength(200)]
     public ImmutableArray<SectionRequest> Sections { get; init; } = [];
 
-    public NewResponse ToResponse() => new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())]);
+    /// <summary>Sets the consultation's <c>network</c>, which the text is written for. Omit it to keep it.</summary>
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Sets the consultation's recovery <c>topics</c>. Omit it to keep them.</summary>
+    [MaxLength(5), Distinct, Each(1, 64)]
+    public ImmutableArray<string>? Topics { get; init; }
+
+    public NewResponse ToResponse() => new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
+    {
+        Change = Network is null && Topics is null ? null : ConsultationChange.None with { Network = Network, Topics = Topics },
+    };
 }
 
 /// <summary>A reason.</summary>
@@ -171,11 +182,14 @@ internal sealed record SectionResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source) : ITagged
 {
     [JsonIgnore]
-    public EntityTag Tag => EntityTag.Of(Version);
+    public EntityTag Tag { get; private init; }
 
     public static SectionResponse From(SectionView it) =>
         new(it.Section.Number, it.Section.Title, it.Text, it.Section.Contributors, it.Section.Version, it.Section.Hash,
-            it.Section.Source is { } source ? SourceResponse.From(source) : null);
+            it.Section.Source is { } source ? SourceResponse.From(source) : null)
+        {
+            Tag = EntityTag.Of(it.Section.Version, it.PartyChanges == 0 ? null : $"parties-{it.PartyChanges}"),
+        };
 }
 
 /// <summary>A version of a section, without its text.</summary>
@@ -230,6 +244,17 @@ internal sealed record JointResponseResponse(
     ImmutableArray<SectionSummaryResponse> DeletedSections,
     bool SignOffOver) : ITagged
 {
+    /// <summary>What the parties write.</summary>
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>The length of an op-ed, with spaces and subheadings, and without headline and byline.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Characters { get; init; }
+
+    /// <summary>The parties that speak at an oral hearing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OrganisationId>? Speakers { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -249,6 +274,9 @@ internal sealed record JointResponseResponse(
         DeletedSections: [.. it.Deleted.Select(SectionSummaryResponse.From)],
         SignOffOver: it.IsSignOffOver)
     {
+        Kind = it.Kind,
+        Characters = it.Characters,
+        Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
         Tag = EntityTag.Of(it.Version),
     };
 }

@@ -141,7 +141,7 @@ internal sealed record SignedSectionResponse(int Number, string Title, string Ha
 /// <param name="Reference">The issuer's reference for the response.</param>
 /// <param name="PublishedUrl">The URL where the issuer publishes it.</param>
 /// <param name="Sections">The sections, with the hashes that were signed.</param>
-/// <param name="Signatories">The organisations that it names, with their verdicts.</param>
+/// <param name="Signatories">All organisations that it names, also those that did not sign. See <c>supporters</c>.</param>
 /// <param name="Update">The joint update that announces it.</param>
 /// <param name="Outcome">The outcome of each request; empty until it is recorded.</param>
 internal sealed record SubmissionResponse(
@@ -159,6 +159,19 @@ internal sealed record SubmissionResponse(
     UpdateId Update,
     ImmutableArray<OutcomePointRecord> Outcome) : ITagged
 {
+    /// <summary>Those who stand behind it: they signed, with or without exceptions.</summary>
+    public ImmutableArray<OrganisationId> Supporters { get; init; }
+
+    /// <summary>Those who are named because they dissented.</summary>
+    public ImmutableArray<OrganisationId> Dissenters { get; init; }
+
+    /// <summary>Those who are named without a position: they abstained, or had no comment.</summary>
+    public ImmutableArray<OrganisationId> Abstainers { get; init; }
+
+    /// <summary>The parties that speak at an oral hearing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OrganisationId>? Speakers { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -177,8 +190,15 @@ internal sealed record SubmissionResponse(
         Update: it.Update,
         Outcome: [.. it.Outcome.Select(OutcomePointRecord.From)])
     {
+        Supporters = Giving(it, Verdict.Sign, Verdict.SignExcept),
+        Dissenters = Giving(it, Verdict.Dissent),
+        Abstainers = Giving(it, Verdict.Abstain, Verdict.NoComment),
+        Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
         Tag = EntityTag.Of(it.Revision, it.IsFull ? "full" : null),
     };
+
+    private static ImmutableArray<OrganisationId> Giving(SubmissionView submission, params Verdict[] verdicts) =>
+        [.. submission.Signatories.Where(it => verdicts.Contains(it.Verdict)).Select(it => it.Centre)];
 }
 
 /// <summary>Returns a response as a file.</summary>

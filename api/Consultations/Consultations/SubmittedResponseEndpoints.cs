@@ -9,6 +9,7 @@ using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Selections;
@@ -31,7 +32,8 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.TakesSelection(
-            SelectionRules.Responses, "submission", ("centre", "A response is of those that signed it."), ("q", "It searches the consultation."));
+            SelectionRules.Responses, "submission", ("centre", "A response is of those that signed it."), ("q", "It searches the consultation."),
+            ("kind", "Without it, op-eds are left out."));
         builder.TakesPage();
     }
 
@@ -53,12 +55,26 @@ internal sealed record SubmissionSummaryResponse(
     ConsultationId Consultation, string Title, string Issuer, string Summary, DateTimeOffset Submitted, ImmutableArray<OrganisationId> Centres,
     string Url, string Page)
 {
+    /// <summary>What the parties wrote.</summary>
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>The network that it was written for.</summary>
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Keys of recovery topics, see <c>GET /v1/topics</c>.</summary>
+    public ImmutableArray<string> Topics { get; init; }
+
     public static SubmissionSummaryResponse Of(SubmittedResponse response, SiteContext at)
     {
         var item = ListedItem.Of(response, at);
         return new(
             response.Consultation, response.Title, response.Issuer, item.Text, response.Submitted, response.Centres,
-            Url: $"/v1/consultations/{response.Consultation}/submission", Page: at.Host + item.Address);
+            Url: $"/v1/consultations/{response.Consultation}/submission", Page: at.Host + item.Address)
+        {
+            Kind = response.Kind,
+            Network = response.Network,
+            Topics = response.Topics,
+        };
     }
 }
 

@@ -58,6 +58,14 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         return OutputOf(request, at, at.Words.Responses, at.Links.Responses, items);
     }
 
+    public async Task<FeedOutput> Consultations(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    {
+        ConsultationFeedFilter filter = new(request.Selection, request.Page);
+        var open = await grains.ConsultationQueries.Current(request.Selection, filter.After, request.Page.Fetch, cancellation);
+        var items = request.Page.Of(open, it => ConsultationListFilter.Key(it.Consultation), it => ListedItem.Of(it, at));
+        return OutputOf(request, at, at.Words.OpenConsultations, at.Links.Responses, items);
+    }
+
     /// <summary>Visitors follow the path of the home page, so it is that of the whole list, without the selection.</summary>
     private static FeedOutput OutputOf(FeedRequest request, SiteContext at, string name, string home, ListResponse<ListedItem> page)
     {

@@ -9,6 +9,11 @@ internal static class SelectionOperations
     public static Operation ListResponses { get; } = Selecting("listResponses", "Lists the submitted joint responses, latest first.");
     public static Operation GetResponseFeed { get; } = Selecting(
         "getResponseFeed", "Returns the submitted joint responses as RSS, Atom, JSON Feed or HTML.") with { IsSubscribable = true };
+    public static Operation GetConsultationFeed { get; } = Selecting(
+        "getConsultationFeed", "Returns the open consultations as RSS, Atom, JSON Feed or HTML, earliest deadline first.")
+        with { IsSubscribable = true };
+    public static Operation GetConsultationCalendar { get; } = Selecting(
+        "getConsultationCalendar", "Returns the deadlines of open consultations, and the times of oral hearings, as a calendar.");
     public static Operation GetAgendaFeed { get; } = Selecting(
         "getAgendaFeed", "Returns what is on next as Atom, JSON Feed or HTML, with the same items as in RSS.") with { IsSubscribable = true };
     public static Operation GetAgendaCalendar { get; } = Selecting(

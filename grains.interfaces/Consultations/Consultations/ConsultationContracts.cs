@@ -4,6 +4,7 @@ using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 
 namespace NetworkBackend.Consultations;
 
@@ -66,7 +67,27 @@ public sealed partial record ConsultationProfile(
     [Text(300, ErasedBy.Nothing, Public = true, Searched = true)] string Issuer,
     [Text(200, ErasedBy.Nothing, Public = true, Searched = true)] string? Reference,
     ImmutableArray<ConsultationDocument> Documents,
-    [Text(2000, ErasedBy.Nothing, MaxItems = 200, Public = true, Searched = true)] ImmutableArray<string> Questions);
+    [Text(2000, ErasedBy.Nothing, MaxItems = 200, Public = true, Searched = true)] ImmutableArray<string> Questions)
+{
+    /// <summary>What the parties write.</summary>
+    [Id(0)]
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>When an oral hearing is held; null if that is not known, and for other kinds.</summary>
+    [Id(1)]
+    public DateTimeOffset? HeldAt { get; init; }
+
+    /// <summary>The network that the text is written for.</summary>
+    [Id(2)]
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Keys of the recovery topics.</summary>
+    [Id(3)]
+    public ImmutableArray<string> Topics { get; init; } = [];
+
+    /// <summary>When the text has to be ready. The deadline of an oral hearing is only for asking to take part.</summary>
+    public DateTimeOffset ReadyBy(DateTimeOffset deadline) => HeldAt > deadline ? HeldAt.Value : deadline;
+}
 
 /// <summary>The request to add a consultation.</summary>
 /// <param name="Owner">The centre that adds it.</param>
@@ -74,7 +95,12 @@ public sealed partial record ConsultationProfile(
 /// <param name="Deadline">The last instant to respond.</param>
 /// <param name="Rule">How milestones are derived from the deadline.</param>
 [GenerateSerializer, Immutable, Alias("new-consultation")]
-public sealed partial record NewConsultation(OrganisationId Owner, ConsultationProfile Profile, Moment Deadline, PlanRule Rule);
+public sealed partial record NewConsultation(OrganisationId Owner, ConsultationProfile Profile, Moment Deadline, PlanRule Rule)
+{
+    /// <summary>When an oral hearing is held.</summary>
+    [Id(0)]
+    public Moment? HeldAt { get; init; }
+}
 
 /// <summary>Changes to a consultation. Null fields stay unchanged.</summary>
 /// <param name="Title">The title.</param>
@@ -92,6 +118,25 @@ public sealed partial record ConsultationChange(
     /// <summary>Changes to single declared texts of the description.</summary>
     [Id(0)]
     public ImmutableArray<ChangedText> Texts { get; init; } = [];
+
+    /// <summary>When an oral hearing is held. The milestones move with it.</summary>
+    [Id(1)]
+    public Moment? HeldAt { get; init; }
+
+    /// <summary>The network that the text is written for.</summary>
+    [Id(2)]
+    public NetworkId? Network { get; init; }
+
+    /// <summary>True to remove the network.</summary>
+    [Id(3)]
+    public bool RemovesNetwork { get; init; }
+
+    /// <summary>All recovery topics.</summary>
+    [Id(4)]
+    public ImmutableArray<string>? Topics { get; init; }
+
+    /// <summary>Changes nothing.</summary>
+    public static ConsultationChange None { get; } = new(null, null, null, null, null, null, null);
 }
 
 /// <summary>A consultation, as returned to callers.</summary>
@@ -123,6 +168,9 @@ public sealed partial record ConsultationView(
     /// <summary>The centres that do not want to answer; empty for callers without an organisation, and in lists.</summary>
     [Id(0)]
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
+
+    /// <summary>When the text has to be ready: at an oral hearing, or else at the deadline.</summary>
+    public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
 
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new(

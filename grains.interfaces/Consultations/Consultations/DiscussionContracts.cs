@@ -60,14 +60,24 @@ public sealed partial record AmendmentCollision(string Wanted, string Now, int F
 /// <param name="Reason">The reason for a rejection.</param>
 [GenerateSerializer, Immutable, Alias("amendment-view")]
 public sealed partial record AmendmentView(
-    int Id, int Section, ProposedAmendment Amendment, AmendmentState State, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, string? Reason);
+    int Id, int Section, ProposedAmendment Amendment, AmendmentState State, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, string? Reason)
+{
+    /// <summary>The amendment that it proposes again; null for a new one.</summary>
+    [Id(0)]
+    public int? Renews { get; init; }
+}
 
 /// <summary>An amendment with its changes.</summary>
 /// <param name="Amendment">The amendment.</param>
 /// <param name="Runs">The changes to the version that it is based on.</param>
 /// <param name="Collision">The conflict of an open amendment with the current section; null if it can be accepted.</param>
 [GenerateSerializer, Immutable, Alias("amendment-shown")]
-public sealed partial record AmendmentShown(AmendmentView Amendment, ImmutableArray<DifferenceRun> Runs, AmendmentCollision? Collision);
+public sealed partial record AmendmentShown(AmendmentView Amendment, ImmutableArray<DifferenceRun> Runs, AmendmentCollision? Collision)
+{
+    /// <summary>After a collision: what it would change in the current text if it were proposed again.</summary>
+    [Id(0)]
+    public ImmutableArray<DifferenceRun> IfRenewed { get; init; } = [];
+}
 
 /// <summary>A comment on a section.</summary>
 /// <param name="Id">Counts from 1 in each response.</param>

@@ -42,6 +42,26 @@ public interface IConsultationGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("begin-response")] Task<Outcome<ResponseView>> BeginResponse(Command command, NewResponse response, CancellationToken cancellation);
 
+    /// <summary>Adds a party, until the submission. For the lead. Idempotent.</summary>
+    [Alias("add-party")] Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation);
+
+    /// <summary>Ends a party's verdict and access. For its own leaders. The quorum stays the same.</summary>
+    [Alias("leave")] Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation);
+
+    /// <summary>Makes a participating centre the lead. For the lead and the operator.</summary>
+    [Alias("hand-over")] Task<Outcome<ResponseView>> HandOver(Command command, OrganisationId lead, CancellationToken cancellation);
+
+    /// <summary>Passes the lead from a closed centre to its successor, if that takes part. Idempotent.</summary>
+    [Alias("inherit-lead")] Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation);
+
+    /// <summary>Notes that a party has seen the oldest <paramref name="count"/> changes of the parties that were new to it.</summary>
+    [Alias("see-party-changes")] Task<Outcome<ResponseView>> SeePartyChanges(
+        Command command, OrganisationId party, int count, CancellationToken cancellation);
+
+    /// <summary>Says which parties speak at an oral hearing. For the lead. Idempotent.</summary>
+    [Alias("choose-speakers")] Task<Outcome<ResponseView>> ChooseSpeakers(
+        Command command, ImmutableArray<OrganisationId> speakers, CancellationToken cancellation);
+
     /// <summary>Returns the response. For participants.</summary>
     [Alias("response")] Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation);
 
@@ -107,10 +127,16 @@ public interface IConsultationGrain : ITells, IActsWhenDue
     [Alias("propose")] Task<Outcome<AmendmentShown>> Propose(Command command, int section, ProposedAmendment amendment, CancellationToken cancellation);
 
     /// <summary>
-    /// Accepts an amendment and merges it into the current text. If the text to be replaced has changed, the result is <c>amendment.collides</c> and nothing is
+    /// Accepts an amendment and merges it into the current text. If the same words were changed, the result is <c>amendment.collides</c> and nothing is
     /// overwritten.
     /// </summary>
     [Alias("accept-amendment")] Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation);
+
+    /// <summary>
+    /// Proposes an amendment that collides again, as a new one on version <paramref name="basedOn"/> of its section, and closes
+    /// the old one. For the organisation that proposed it.
+    /// </summary>
+    [Alias("renew-amendment")] Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation);
 
     /// <summary>Rejects an amendment, with a reason.</summary>
     [Alias("reject-amendment")] Task<Outcome<AmendmentShown>> RejectAmendment(Command command, int id, string reason, CancellationToken cancellation);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
 
@@ -21,7 +22,7 @@ public interface IConsultationQueries : IGrainWithStringKey
     Task<ImmutableArray<ConsultationView>> List(
         Caller by, ConsultationState? state, OrganisationId? centre, ConsultationCursor? before, int limit, CancellationToken cancellation);
 
-    /// <summary>The same for the centres of a selection, with a deadline in its period.</summary>
+    /// <summary>The same for the centres of a selection, with a deadline in its period. Op-eds come only if it names their kind.</summary>
     [Alias("select")]
     Task<ImmutableArray<ConsultationView>> Select(
         Caller by, ConsultationState? state, Selection selection, ConsultationCursor? before, int limit, CancellationToken cancellation);
@@ -35,6 +36,14 @@ public interface IConsultationQueries : IGrainWithStringKey
     /// URL.
     /// </summary>
     [Alias("same")] Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation);
+
+    /// <summary>Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.</summary>
+    [Alias("current")]
+    Task<ImmutableArray<CurrentConsultation>> Current(
+        Selection selection, ConsultationCursor? after, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns the consultations of a centre whose text is begun and not submitted.</summary>
+    [Alias("unsubmitted")] Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns the consultation whose response was submitted as this file, or <c>submission.unknown_file</c>.</summary>
     [Alias("of-file")] Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation);
@@ -50,7 +59,27 @@ public interface IConsultationQueries : IGrainWithStringKey
 [GenerateSerializer, Immutable, Alias("submitted-response")]
 public sealed partial record SubmittedResponse(
     ConsultationId Consultation, string Title, string Issuer, DateTimeOffset Submitted, DateTimeOffset Changed,
-    ImmutableArray<OrganisationId> Centres);
+    ImmutableArray<OrganisationId> Centres)
+{
+    /// <summary>What the parties wrote.</summary>
+    [Id(0)]
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>The network that it was written for.</summary>
+    [Id(1)]
+    public NetworkId? Network { get; init; }
+
+    /// <summary>Keys of the recovery topics.</summary>
+    [Id(2)]
+    public ImmutableArray<string> Topics { get; init; } = [];
+}
+
+/// <summary>A consultation that is not closed, for feeds and calendars.</summary>
+/// <param name="Consultation">The consultation.</param>
+/// <param name="Registered">When it was registered.</param>
+/// <param name="Changed">When it last changed in public.</param>
+[GenerateSerializer, Immutable, Alias("current-consultation")]
+public sealed partial record CurrentConsultation(ConsultationView Consultation, DateTimeOffset Registered, DateTimeOffset Changed);
 
 /// <summary>A cursor in the list of submitted responses.</summary>
 /// <param name="Submitted">When the last one was submitted.</param>

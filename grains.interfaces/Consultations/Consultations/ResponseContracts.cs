@@ -87,6 +87,10 @@ public sealed partial record NewResponse(
     /// <summary>True to open the consultation in the same transaction, if it is not open.</summary>
     [Id(0)]
     public bool OpensConsultation { get; init; }
+
+    /// <summary>A change of the consultation in the same transaction, such as its network and topics.</summary>
+    [Id(1)]
+    public ConsultationChange? Change { get; init; }
 }
 
 /// <summary>The content of a section.</summary>
@@ -121,7 +125,12 @@ public sealed partial record SectionSummary(
 /// <param name="Section">The section.</param>
 /// <param name="Text">Markdown.</param>
 [GenerateSerializer, Immutable, Alias("section-view")]
-public sealed partial record SectionView(SectionSummary Section, string Text);
+public sealed partial record SectionView(SectionSummary Section, string Text)
+{
+    /// <summary>How often the parties have changed. The contributors follow them without a new version.</summary>
+    [Id(0)]
+    public int PartyChanges { get; init; }
+}
 
 /// <summary>One version of a section, without its text.</summary>
 /// <param name="Number">Counts from 1.</param>
@@ -202,6 +211,22 @@ public sealed partial record ResponseView(
     /// <summary>The deleted sections, which can be brought back.</summary>
     [Id(1)]
     public ImmutableArray<SectionSummary> Deleted { get; init; } = [];
+
+    /// <summary>What the parties write.</summary>
+    [Id(2)]
+    public JointTextKind Kind { get; init; }
+
+    /// <summary>The length of an op-ed, with spaces and subheadings; null for other kinds.</summary>
+    [Id(3)]
+    public int? Characters { get; init; }
+
+    /// <summary>The parties that speak at an oral hearing; empty for other kinds.</summary>
+    [Id(4)]
+    public ImmutableArray<OrganisationId> Speakers { get; init; } = [];
+
+    /// <summary>True if the lead can end the sign-off now. False while verdicts are hidden.</summary>
+    [Id(5)]
+    public bool CanEndSigning { get; init; }
 }
 
 /// <summary>A step that a response requires from an organisation.</summary>
@@ -221,6 +246,10 @@ public sealed partial record ResponseSteps(ImmutableArray<ResponseStep> Steps, I
     /// <summary>Its texts that others replaced by their own, and of which it does not know yet.</summary>
     [Id(0)]
     public ImmutableArray<ReplacedText> Replaced { get; init; } = [];
+
+    /// <summary>The changes of the parties that it has not seen yet, oldest first.</summary>
+    [Id(1)]
+    public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
 }
 
 /// <summary>A text that gave way to another organisation's.</summary>

@@ -184,4 +184,8 @@ public sealed partial record SubmissionView(
     /// <summary>When it was sent.</summary>
     [Id(1)]
     public DateTimeOffset SentAt { get; init; }
+
+    /// <summary>The parties that speak at an oral hearing; empty for other kinds.</summary>
+    [Id(2)]
+    public ImmutableArray<OrganisationId> Speakers { get; init; } = [];
 }

@@ -38,6 +38,10 @@ public sealed partial record WaitingTask(
     [Id(1)]
     public NetworkId? Network { get; init; }
 
+    /// <summary>The kind of the joint text, if the task is about one.</summary>
+    [Id(5)]
+    public JointTextKind TextKind { get; init; }
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
@@ -79,6 +83,9 @@ public static class WaitingTypes
 
     /// <summary>Look at a section of a joint response, where another organisation chose its own text instead of the centre's.</summary>
     public const string Replaced = "response.text_replaced";
+
+    /// <summary>See who has joined or left a joint text, or leads it now.</summary>
+    public const string Parties = "response.parties_changed";
 
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
@@ -174,7 +181,7 @@ public static class WaitingTypes
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved];
+        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -54,7 +54,12 @@ public sealed partial record UpdateFilter(
 /// <param name="Activity">The activity, if it is one.</param>
 /// <param name="Consultation">The consultation whose response was submitted, if it is one.</param>
 [GenerateSerializer, Immutable, Alias("announced")]
-public sealed partial record Announced(ActivityId? Activity, ConsultationId? Consultation);
+public sealed partial record Announced(ActivityId? Activity, ConsultationId? Consultation)
+{
+    /// <summary>The kind of the joint text, if it announces one.</summary>
+    [Id(0)]
+    public JointTextKind Kind { get; init; }
+}
 
 /// <summary>Lists updates. Stateless; any key works.</summary>
 [Alias("update-queries"), GrainKey('q', "updates")]

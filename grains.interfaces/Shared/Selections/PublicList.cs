@@ -2,7 +2,7 @@ using NetworkBackend.Feeds;
 
 namespace NetworkBackend.Selections;
 
-/// <summary>A list that partners can select from: a public feed of news, the agenda, or the submitted responses.</summary>
+/// <summary>A list that partners can select from: a public feed of news, the agenda, open consultations, or submitted responses.</summary>
 /// <param name="Name">Its name in the addresses of feed files, as in <c>/feeds/{name}.rss</c>.</param>
 /// <param name="Rules">What applies to it.</param>
 /// <param name="Feed">The feed; null for a list that is not news.</param>
@@ -14,6 +14,9 @@ public sealed record PublicList(string Name, SelectionRules Rules, FeedId? Feed 
     /// <summary>The submitted responses.</summary>
     public static PublicList Responses { get; } = new("responses", SelectionRules.Responses);
 
+    /// <summary>The consultations that are not closed.</summary>
+    public static PublicList Consultations { get; } = new("consultations", SelectionRules.Consultations);
+
     /// <summary>Returns the list of a feed.</summary>
     public static PublicList Of(FeedId feed) => new(feed.Value, SelectionRules.News, feed);
 
@@ -21,6 +24,7 @@ public sealed record PublicList(string Name, SelectionRules Rules, FeedId? Feed 
     public static PublicList? Named(string name) => name switch
     {
         "activities" => Agenda,
+        "consultations" => Consultations,
         "responses" => Responses,
         _ => FeedId.TryFrom(name, out var feed) && feed.MembersOf is null ? Of(feed) : null,
     };
@@ -29,6 +33,7 @@ public sealed record PublicList(string Name, SelectionRules Rules, FeedId? Feed 
     public static PublicList? At(string path) => path.Split('.') switch
     {
         ["/v1/agenda"] or ["/calendars/agenda", "ics"] => Agenda,
+        ["/calendars/consultations", "ics"] => Consultations,
         ["/v1/responses"] => Responses,
         [var json] => Below("/v1/feeds/", json),
         [var file, "rss" or "atom" or "json" or "html"] => Below("/feeds/", file),

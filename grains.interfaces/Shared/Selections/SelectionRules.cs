@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Activities;
+using NetworkBackend.Consultations;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 
@@ -24,7 +25,16 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
     };
 
     /// <summary>Submitted responses.</summary>
-    public static SelectionRules Responses { get; } = new("centre", "region", "place", "q", "from", "to", "lang");
+    public static SelectionRules Responses { get; } = new("centre", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang")
+    {
+        Kinds = NamesOf<JointTextKind>(),
+    };
+
+    /// <summary>Open consultations. They are of no centre, because nobody knows yet who will sign.</summary>
+    public static SelectionRules Consultations { get; } = new("network", "topic", "kind", "q", "from", "to", "lang")
+    {
+        Kinds = [NameOf(JointTextKind.Response), NameOf(JointTextKind.OralHearing)],
+    };
 
     /// <summary>The values of <c>kind</c>.</summary>
     public ImmutableArray<string> Kinds { get; init; } = [];

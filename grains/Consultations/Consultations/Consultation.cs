@@ -7,6 +7,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
 
@@ -37,9 +38,6 @@ internal sealed partial record Consultation
     public PlanRule Rule { get; init; } = PlanRule.Usual;
     public JointResponse Response { get; init; } = JointResponse.None;
 
-    [JsonIgnore]
-    public ConsultationPlan Plan => Deadline == default ? new(default, default, default) : Planning.Of(Deadline, Rule);
-
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
     public DateTimeOffset? NextDue => State == ConsultationState.Unknown ? null : Steps(null).Select(it => (DateTimeOffset?)it.At).Min();
@@ -47,10 +45,14 @@ internal sealed partial record Consultation
     public Decision<ConsultationEvent> Discover(Caller by, NewConsultation it, ConsultationContext facts, DateTimeOffset now)
     {
         var (deadline, notATime) = Oslo.InstantOf(it.Deadline);
+        var (heldAt, notHeldAt) = it.HeldAt is { } moment ? Oslo.InstantOf(moment) : (null, null);
+        var profile = it.Profile with { HeldAt = heldAt };
+        var rule = profile.Kind == JointTextKind.OpEd && it.Rule.Equals(PlanRule.Usual) ? Planning.ByHand : it.Rule;
+        var readyBy = profile.ReadyBy(deadline.GetValueOrDefault());
+        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt ?? Check(profile, rule) ?? CheckTime(by, readyBy, now);
         return State != ConsultationState.Unknown ? ConsultationRefusals.Exists
-            : (ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? Check(it.Profile, it.Rule) ?? CheckTime(by, deadline!.Value, now)) is { } refusal
-                ? refusal
-            : new ConsultationDiscovered(it.Owner, it.Profile, deadline!.Value, it.Rule, deadline.Value <= now);
+            : refusal is not null ? refusal
+            : new ConsultationDiscovered(it.Owner, profile, deadline!.Value, rule, readyBy <= now);
     }
 
     /// <param name="by">The caller.</param>
@@ -61,28 +63,36 @@ internal sealed partial record Consultation
     public Decision<ConsultationEvent> Change(Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates = false)
     {
         var (deadline, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (Deadline, null);
+        var (heldAt, notHeldAt) = change.HeldAt is { } held ? Oslo.InstantOf(held) : (Profile.HeldAt, null);
         var sent = Profile with
         {
             Title = change.Title ?? Profile.Title, Issuer = change.Issuer ?? Profile.Issuer, Reference = change.Reference ?? Profile.Reference,
             Documents = change.Documents ?? Profile.Documents, Questions = change.Questions ?? Profile.Questions,
+            HeldAt = heldAt,
+            Network = change.RemovesNetwork ? null : change.Network ?? Profile.Network,
+            Topics = change.Topics ?? Profile.Topics,
         };
         var profile = ConsultationProfileFields.All.Apply(sent, change.Texts);
-        var rule = change.Rule ?? (deadline is { } moved && Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(moved, Rule), now)
-            ? Planning.Fitted(moved, Rule, now) : Rule);
-        return (ForItself(by, coordinates) ?? notATime ?? Check(profile, rule)
-            ?? (deadline == Deadline ? null : CheckTime(by, deadline!.Value, now))) is { } refusal
+        var readyBy = profile.ReadyBy(deadline ?? Deadline);
+        var isCutShort = !IsOpEd && Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
+        var rule = change.Rule ?? (isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule);
+
+        // A committee can move its hearing after the notes are finished.
+        var movesOnlyHearing = profile.Equals(Profile with { HeldAt = heldAt }) && deadline == Deadline && rule.Equals(Rule);
+        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule)
+            ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
             ? refusal
             : basedOn is not null && basedOn != Revision ? ConsultationRefusals.Stale(Revision)
             : profile.Equals(Profile) && deadline == Deadline && rule.Equals(Rule) ? Decision.AlreadySo
             : State == ConsultationState.Closed && !IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : Response.State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted
+            : Response.State == ResponseState.Submitted && !movesOnlyHearing ? ConsultationRefusals.IsSubmitted
             : Response.State is ResponseState.Signing or ResponseState.Ready
                 && (profile.Title, profile.Issuer, profile.Reference) != (Profile.Title, Profile.Issuer, Profile.Reference)
                 ? ConsultationRefusals.BeingSigned
-            : IsOver && deadline > now
-                ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline.Value, rule), new ConsultationOpened())
+            : IsOver && readyBy > now
+                ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline!.Value, rule), new ConsultationOpened())
             : IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : new ConsultationChanged(profile, deadline!.Value, rule, deadline.Value <= now && (LeftToOperator || deadline != Deadline));
+            : new ConsultationChanged(profile, deadline!.Value, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy));
     }
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
@@ -90,15 +100,16 @@ internal sealed partial record Consultation
     {
         ({ } refusal, _) => refusal,
         (_, ConsultationState.Open) => Decision.AlreadySo,
-        (_, ConsultationState.Closed) when !Response.IsBegun && now <= Deadline => new ConsultationOpened(),
+        (_, ConsultationState.Closed) when !Response.IsBegun && !IsLate(now) => new ConsultationOpened(),
         (_, ConsultationState.Closed) => ConsultationRefusals.IsClosed,
-        _ when now > Deadline && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
+        _ when IsLate(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
         _ => new ConsultationOpened(),
     };
 
     public Decision<ConsultationEvent> BeginResponse(
         Caller by, NewResponse response, ConsultationContext facts, ImmutableArray<Section> sections, DateTimeOffset now) =>
         (response.OpensConsultation ? Open(by, now, facts.Coordinates) : Decision.AlreadySo)
+            .Then(events => response.Change is { } change ? With(events).Change(by, null, change, now, facts.Coordinates) : Decision.AlreadySo)
             .Then(events => Response.Begin(by, With(events), response, facts, sections, now))
             .Unless(SectionTextFields.All.CheckEach(response.Sections, []));
 
@@ -109,6 +120,18 @@ internal sealed partial record Consultation
         _ when Response.IsUnderWay => ConsultationRefusals.ResponseUnderWay,
         _ => new ConsultationClosed(false),
     };
+
+    /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
+    public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
+        Response.Leave(by, party).Then(_ => party == Owner ? new ConsultationTaken(Response.Lead) : Decision.AlreadySo);
+
+    /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
+    public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
+    {
+        var needsSchedule = Response.State == ResponseState.Abandoned && now > Plan.SignOffStop && !by.IsOperator;
+        ImmutableArray<ConsultationEvent> replanned = needsSchedule ? [new ConsultationChanged(Profile, Deadline, FittedRule(now))] : [];
+        return Response.Reopen(by, reason, reasonHash, With(replanned).Plan, NotOpenTo(by, now), now).Then(_ => replanned);
+    }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
     public Refusal? CannotSubmit(Caller by, NewSubmission it, DateTimeOffset now) => Response.CannotSubmit(by, it, NotOpenTo(by, now));
@@ -121,7 +144,7 @@ internal sealed partial record Consultation
     public Decision<ConsultationEvent> Submit(Caller by, NewSubmission it, Consultation madeOf, Submission? made, DateTimeOffset now) =>
         CannotSubmit(by, it, now) is { } refusal ? refusal
         : made is null || !ReferenceEquals(this, madeOf) ? ConsultationRefusals.ChangedMeanwhile
-        : new ResponseSubmitted(made);
+        : Submitted(made).ToImmutableArray();
 
     /// <summary>
     /// Applies all automatic changes up to an instant, in their planned order. The result is the same if no silo was running at the planned times.
@@ -143,11 +166,11 @@ internal sealed partial record Consultation
     {
         ConsultationDiscovered it =>
             this with { Revision = Revision + 1, State = ConsultationState.Discovered, Owner = it.Owner, Profile = it.Profile, Deadline = it.Deadline,
-            Rule = it.Rule, LeftToOperator = it.LeftToOperator },
+            Rule = it.Rule, LeftToOperator = it.LeftToOperator, Response = Response with { Kind = it.Profile.Kind } },
         ConsultationChanged it => this with
         {
             Revision = Revision + 1, Profile = it.Profile, Deadline = it.Deadline, Rule = it.Rule, LeftToOperator = it.LeftToOperator,
-            Response = Response with { LeftToOperator = Response.LeftToOperator && (it.LeftToOperator || it.Deadline == Deadline) },
+            Response = Response with { LeftToOperator = Response.LeftToOperator && (it.LeftToOperator || it.Profile.ReadyBy(it.Deadline) == ReadyBy) },
         },
         ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
         ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
@@ -168,20 +191,25 @@ internal sealed partial record Consultation
         _ when by.IsOperator => null,
         ConsultationState.Discovered => ConsultationRefusals.NotOpen,
         ConsultationState.Closed => ConsultationRefusals.IsClosed,
-        _ when now > Deadline => ConsultationRefusals.DeadlinePassed,
+        _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,
         _ => null,
     };
 
     /// <summary>The automatic changes to come, each with its time.</summary>
     private IEnumerable<DueStep> Steps(DateTimeOffset? now)
     {
+        if (IsOpEd)
+        {
+            yield break;
+        }
+
         if (!LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
         {
             // One microsecond later, because the deadline itself is still in time.
-            yield return new(Deadline.AddTicks(TimeSpan.TicksPerMicrosecond), () => [new ConsultationClosed(true)]);
+            yield return new(ReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () => [new ConsultationClosed(true)]);
         }
 
-        foreach (var step in Response.Steps(Plan, Planning.Reminders(Deadline, Rule), now))
+        foreach (var step in Response.Steps(Plan, Planning.Reminders(ReadyBy, Rule), now))
         {
             yield return step;
         }
@@ -205,6 +233,9 @@ internal sealed partial record Consultation
         !OneLine.Is(profile.Title) ? ConsultationRefusals.NoTitle
         : !OneLine.Is(profile.Issuer) ? ConsultationRefusals.NoIssuer
         : profile.Documents.Any(it => !HttpUrl.Is(it.Url)) ? ConsultationRefusals.DocumentNotAnAddress
+        : profile is { HeldAt: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
+        : profile.Kind == JointTextKind.OpEd && !rule.Equals(Planning.ByHand) ? ConsultationRefusals.NoSchedule
+        : !profile.Topics.All(RecoveryTopic.Keys.Contains) ? ConsultationRefusals.UnknownTopic
         : !Planning.IsInOrder(rule) ? ConsultationRefusals.PlanOutOfOrder
         : !Planning.CanRemind(rule) ? ConsultationRefusals.RemindersOutOfReach
         : ConsultationProfileFields.All.Check(profile, Profile);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -21,7 +22,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public ImmutableArray<string> Tables { get; } = [
         "consultation_row", "consultation_party", "consultation_declined", "response_section", "response_amendment", "response_comment",
-        "response_submission", "notice", "change",
+        "response_submission", "consultation_label", "notice", "change",
         Deadlines.Table, SearchDocument.Table];
 
     public ImmutableArray<string> Writing { get; } = ["consultation.discovered", "consultation.changed"];
@@ -29,7 +30,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// <summary>The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing is its issuer's.</summary>
     public EventTexts Texts { get; } = EventTexts.At("section.title", "reason");
 
-    public int SnapshotForm => 2;
+    public int SnapshotForm => 3;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -44,6 +45,11 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ConsultationReconsidered it => $"took back that {it.Centre} does not answer the consultation {id}",
         ConsultationTaken it => $"took over the consultation {id} for {it.Owner}",
         ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
+        PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
+        PartyLeft it => $"left the response to {id} for {it.Party}",
+        LeadChanged it => $"made {it.Lead} the lead of the response to {id}",
+        PartyChangesSeen it => $"noted for {it.Party} that the parties of the response to {id} have changed",
+        SpeakersChosen => $"chose who speaks at the oral hearing {id}",
         SectionWritten { Section: var it } => $"wrote version {it.Version} of section {it.Number} of the response to {id}",
         SectionsArranged it => $"arranged the sections of the response to {id}: {string.Join(", ", it.Numbers)}",
         AmendmentProposed { Amendment: var it } => $"proposed amendment {it.Id} to section {it.Section} of the response to {id}",
@@ -87,6 +93,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change is ConsultationDeclined { Centre: var declined } ? [declined]
         : happened.Change is ConsultationReconsidered { Centre: var asked } ? [asked]
+        : happened.Change is PartyLeft ? happened.Before.Response.Centres
+        : IsOfHearing(happened.Change) && happened.After.IsOpEd ? happened.After.Parties
         : IsOfHearing(happened.Change) ? [happened.After.Owner]
         : happened.Change is FindingConfirmed found && happened.After.Response.Findings.First(it => it.Finding.Id == found.Id).Centre is { } centre ? [centre]
         : happened.After.Response.Centres;
@@ -107,6 +115,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     [
         .. Row(happened),
         .. Parties(happened),
+        .. ConsultationLabels.Rows(happened),
         .. Declined(happened),
         .. DiscussionRows.Of(happened),
         .. Notices.Of(happened),
@@ -130,7 +139,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     };
 
     /// <summary>The search document. It does not depend on the response, so edits of the response do not rewrite it.</summary>
-    private static SearchDocument? Sheet(Consultation of) => of.State == ConsultationState.Unknown ? null : new()
+    private static SearchDocument? Sheet(Consultation of) => of.State == ConsultationState.Unknown || of.IsHiddenFrom(Caller.Public) ? null : new()
     {
         Kind = ThingKind.Consultation,
         Dated = of.Deadline,
@@ -140,17 +149,26 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                 string.Join(" · ", ConsultationProfileFields.All.Searched(of.Profile, ConsultationProfileFields.Title))),
         ],
         Centres = [of.Owner],
+        Networks = of.Profile.Network is { } network ? [network] : [],
+        Topics = of.Profile.Topics,
+
+        // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
+        Readers = of.IsOpEd ? [] : [SearchLabels.Public],
     };
 
     private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> it) => !IsOfHearing(it.Change)
         ? (it.Before.Response.State, it.Before.Revision) == (it.After.Response.State, it.After.Revision) ? []
-            : [Statement.Of($"UPDATE consultation_row SET response = {it.After.Response.State.Word()}, revision = {it.After.Revision} WHERE id = {it.Id}")]
+            : [Statement.Of($"""
+                UPDATE consultation_row SET response = {it.After.Response.State.Word()}, revision = {it.After.Revision},
+                  changed = CASE WHEN revision = {it.After.Revision} THEN changed ELSE {it.At} END
+                WHERE id = {it.Id}
+                """)]
         : [Statement.Of($"""
-        INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response)
+        INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
         VALUES ({it.Id}, {it.After.Revision}, {it.After.State.Word()}, {it.After.Owner.Value}, {JournalJson.Write(it.After.Profile)}, {it.After.Deadline},
-          {JournalJson.Write(it.After.Rule)}, {it.After.Response.State.Word()})
+          {JournalJson.Write(it.After.Rule)}, {it.After.Response.State.Word()}, {it.After.Profile.Kind.Word()}, {it.After.ReadyBy}, {it.At}, {it.At})
         ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
-          profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule
+          profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
         """)];
 
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
@@ -166,7 +184,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     }
 
     private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(Consultation of) => of.State == ConsultationState.Unknown ? [] :
-        [.. of.Response.Centres.Prepend(of.Owner).Select(it => (it.Value, of.State.Word(), of.Deadline))];
+        [.. of.Parties.Select(it => (it.Value, of.State.Word(), of.Deadline))];
 
     /// <summary>The centres that are not asked any more.</summary>
     private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) => happened.Change switch
@@ -190,7 +208,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         }
     }
 
-    /// <summary>The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the response.</summary>
+    /// <summary>The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the response, or op-eds.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Consultation, ConsultationEvent> it)
     {
         var type = it.Change switch
@@ -204,6 +222,6 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ResponseRedacted when it.After.Response.State == ResponseState.Submitted => "consultation.submission_changed",
             _ => null,
         };
-        return type is null ? [] : [PublicChanges.Of(type, "consultation", it.Id, it.After.Revision, it.At)];
+        return type is null || it.After.IsOpEd ? [] : [PublicChanges.Of(type, "consultation", it.Id, it.After.Revision, it.At)];
     }
 }

@@ -36,6 +36,11 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(ConsultationReconsidered), "consultation.reconsidered")]
 [JsonDerivedType(typeof(ConsultationTaken), "consultation.taken")]
 [JsonDerivedType(typeof(SectionsArranged), "consultation.sections_arranged")]
+[JsonDerivedType(typeof(PartyAdded), "consultation.party_added")]
+[JsonDerivedType(typeof(PartyLeft), "consultation.party_left")]
+[JsonDerivedType(typeof(LeadChanged), "consultation.lead_changed")]
+[JsonDerivedType(typeof(PartyChangesSeen), "consultation.party_changes_seen")]
+[JsonDerivedType(typeof(SpeakersChosen), "consultation.speakers_chosen")]
 internal abstract record ConsultationEvent;
 
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, which does not close automatically.</summary>
@@ -57,7 +62,7 @@ internal sealed record ConsultationDeclined(OrganisationId Centre) : Consultatio
 /// <summary>A centre that declined wants to be asked again.</summary>
 internal sealed record ConsultationReconsidered(OrganisationId Centre) : ConsultationEvent;
 
-/// <summary>Another centre than the one that registered the consultation began the response, and owns the consultation from now on.</summary>
+/// <summary>The consultation has a new owner: another centre began the response, or the owner left it or did not sign its op-ed.</summary>
 internal sealed record ConsultationTaken(OrganisationId Owner) : ConsultationEvent;
 
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, to which no automatic changes apply.</summary>
@@ -67,7 +72,7 @@ internal sealed record ResponseBegun(
 
 /// <summary>A section was created or changed.</summary>
 /// <param name="Section">The new version, with the hash of its text.</param>
-/// <param name="MadeBy">The accepted amendment that produced it; null for a direct edit.</param>
+/// <param name="MadeBy">The accepted amendment that produced it, in events of releases before 0.6.0.</param>
 internal sealed record SectionWritten(Section Section, MadeBy? MadeBy = null) : ConsultationEvent;
 
 /// <summary>Sections were moved, deleted or brought back.</summary>

@@ -7,5 +7,5 @@ internal sealed class ConsultationExport(HistoricalStates<Consultation, Consulta
     : IExported<ConsultationView>
 {
     public Task<ExportSlice<ConsultationView>> Read(ExportRange range, CancellationToken cancellation) =>
-        consultations.Slice(range, _ => true, it => responses.View(new(it.Id), new(it.Then, it.Version), Caller.Public), cancellation);
+        consultations.Slice(range, it => !it.IsOpEd, it => responses.View(new(it.Id), new(it.Then, it.Version), Caller.Public), cancellation);
 }

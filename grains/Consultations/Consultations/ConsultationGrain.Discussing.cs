@@ -4,6 +4,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
@@ -47,7 +48,7 @@ internal sealed partial class ConsultationGrain
             var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;
             var outcome = await Record(
                 command,
-                state => state.Response.Accept(command.By, id, carried?.Version ?? 0, written, carried?.MadeBy, state.NotOpenTo(command.By, Clock.Now())),
+                state => state.Response.Accept(command.By, id, carried?.Version ?? 0, written, state.NotOpenTo(command.By, Clock.Now())),
                 carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
                 cancellation);
             if (outcome.Succeeded || outcome.Refusal.Code != ConsultationRefusals.WrittenMeanwhile.Code || attempts == 1)
@@ -57,6 +58,32 @@ internal sealed partial class ConsultationGrain
 
             // An edit since the check is durable by now. Repeat the merge on top of it.
         }
+    }
+
+    public async Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation)
+    {
+        if (Hidden(command.By) is { } hidden)
+        {
+            return hidden;
+        }
+
+        if (await discussion.Find(Id, id, cancellation) is not { } old)
+        {
+            return ConsultationRefusals.NoAmendment;
+        }
+
+        if (await SectionHistory.At(readModel, Id, old.Section, basedOn, cancellation) is not { } version)
+        {
+            return ConsultationRefusals.NoSectionVersion;
+        }
+
+        var renewal = await discussion.Renewal(Id, Journal.Durable.State.Response, old, version, cancellation);
+        var stored = WrittenText.Salted(renewal?.Text ?? "");
+        OpenAmendment? renewed = renewal is { } range ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash) : null;
+        var outcome = await Record(
+            command, it => it.Response.Renew(command.By, old, renewed, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
+            AppendExtras.None with { Texts = [stored] }, cancellation);
+        return await Shown(outcome, it => it.Response.Amendments, cancellation);
     }
 
     public async Task<Outcome<AmendmentShown>> RejectAmendment(Command command, int id, string reason, CancellationToken cancellation)
@@ -106,8 +133,9 @@ internal sealed partial class ConsultationGrain
 
         var it = Journal.Durable.State;
         var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section => !it.Response.IsPart(section));
-        return new ResponseSteps([.. it.Response.StepsFor(organisation, it.Plan, it.Deadline, !sections.IsEmpty)], sections)
+        return new ResponseSteps([.. it.Response.StepsFor(organisation, it.Milestones, it.ReadyBy, !sections.IsEmpty)], sections)
         {
+            PartyChanges = it.Response.UnseenBy(organisation),
             Replaced = [.. it.Response.Replaced.Where(one => one.Of == organisation).Select(one => new ReplacedText(one.Section, one.Version, one.By))],
         };
     }

@@ -71,11 +71,11 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        return NothingSent() is { } refusal ? refusal : await views.View(Id, Journal.Durable.State, by, cancellation);
+        return NothingSent(by) is { } refusal ? refusal : await views.View(Id, Journal.Durable.State, by, cancellation);
     }
 
     public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation) =>
-        NothingSent() is { } refusal ? refusal
+        NothingSent(by) is { } refusal ? refusal
         : await files.Submitted(Journal.Durable.State, cancellation) is { } file ? file
         : ConsultationRefusals.FileRedacted;
 
@@ -131,13 +131,8 @@ internal sealed partial class ConsultationGrain
     private Task<Outcome<SubmissionView>> Sent(Outcome<Versioned<Consultation>> outcome, Caller by, CancellationToken cancellation) =>
         outcome.Then(it => views.View(Id, it.State, by, cancellation));
 
-    private Refusal? NothingSent()
-    {
-        ForgetIfUnknown();
-        return Journal.Durable.State.State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
-            : Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted
-            : null;
-    }
+    private Refusal? NothingSent(Caller by) =>
+        Unknown(by) ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
     private async Task<ImmutableArray<FindingView>> Views(JointResponse of, ImmutableArray<(int Number, PlacedFinding It)> page, CancellationToken cancellation)

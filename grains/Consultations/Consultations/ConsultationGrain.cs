@@ -16,8 +16,8 @@ namespace NetworkBackend.Consultations;
 [GrainType("consultation"), Reentrant]
 internal sealed partial class ConsultationGrain(
     IJournal<Consultation, ConsultationEvent> journal, ResponseTexts texts, ResponseViews views, ResponseDiscussion discussion, ResponseFindings findings,
-    ResponseFiles files, SubmissionOutbox outbox, IReadModel readModel, TimeProvider clock) : ScheduledGrain<Consultation, ConsultationEvent>(journal, clock),
-    IConsultationGrain
+    ResponseFiles files, SubmissionOutbox outbox, IReadModel readModel, TimeProvider clock)
+    : ScheduledGrain<Consultation, ConsultationEvent>(journal, clock), IConsultationGrain
 {
     private ConsultationId Id => new(IdText);
 
@@ -27,16 +27,19 @@ internal sealed partial class ConsultationGrain(
     {
         var facts = await Facts([consultation.Owner], cancellation);
         var closed = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation);
-        return await Hearing(command, it => it.Discover(command.By, consultation, facts, Clock.Now()).UnlessClosed(closed, _ => closed), cancellation);
+        var foreign = await CheckNetwork(consultation.Profile.Network, command.By, cancellation);
+        return await Hearing(
+            command, it => it.Discover(command.By, consultation, facts, Clock.Now()).Unless(foreign).UnlessClosed(closed, _ => closed), cancellation);
     }
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? views.View(Id, it, by) : ConsultationRefusals.NotFound;
+        await Current(cancellation) is { } it && !it.State.IsHiddenFrom(by) ? views.View(Id, it, by) : ConsultationRefusals.NotFound;
 
     public async Task<Outcome<ConsultationView>> Change(Command command, long? basedOn, ConsultationChange change, CancellationToken cancellation)
     {
         var coordinates = await Coordinates(command.By, cancellation);
-        return await Hearing(command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates), cancellation);
+        var foreign = await CheckNetwork(change.Network, command.By, cancellation);
+        return await Hearing(command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign), cancellation);
     }
 
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)
@@ -63,16 +66,18 @@ internal sealed partial class ConsultationGrain(
             written.Add(await Written(i + 1, section, command.By, cancellation));
         }
 
-        if ((written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? Journal.Durable.State.ForOwner(command.By, facts.Coordinates)) is { } refusal)
+        var notAllowed = Unknown(command.By) ?? Journal.Durable.State.ForOwner(command.By, facts.Coordinates);
+        if ((written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? notAllowed) is { } refusal)
         {
             return refusal;
         }
 
         var sections = await Task.WhenAll(written.Select(it => findings.In(Id, it.Section!, it.Text!.Body)));
         var closed = await GrainFactory.ClosedAmong([response.Lead, .. response.Centres], command.By, cancellation);
+        var foreign = await CheckNetwork(response.Change?.Network, command.By, cancellation);
         return await Answer(
                 command,
-                it => it.BeginResponse(command.By, response, facts, [.. sections], Clock.Now()).UnlessClosed(closed, _ => closed),
+                it => it.BeginResponse(command.By, response, facts, [.. sections], Clock.Now()).Unless(foreign).UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = [.. written.Select(section => section.Text!).DistinctBy(text => text.Hash)] },
                 cancellation);
     }
@@ -97,7 +102,10 @@ internal sealed partial class ConsultationGrain(
             AppendExtras.None with { Texts = [stored!] }, cancellation);
         return outcome switch
         {
-            { Succeeded: true } => outcome.Select(it => new SectionView(it.State.Response.Sections[number - 1].Summary, stored!.Body)),
+            { Succeeded: true } => outcome.Select(it => new SectionView(it.State.Response.Sections[number - 1].Summary, stored!.Body)
+            {
+                PartyChanges = it.State.Response.PartyChanges,
+            }),
             { Refusal: { Kind: RefusalKind.Stale } stale } when basedOn > 0 =>
                 await Compared(stale, number, basedOn, $"{section!.Title}\n\n{stored!.Body}", cancellation),
             _ => outcome.Refusal!,
@@ -145,8 +153,7 @@ internal sealed partial class ConsultationGrain(
         Answer(command, it => it.Response.EndSigning(command.By, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation) =>
-        WithWords(command, reason, (it, hash) => it.Response.Reopen(command.By, reason, hash!, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
-            cancellation);
+        WithWords(command, reason, (it, hash) => it.Reopen(command.By, reason, hash!, Clock.Now()), cancellation);
 
     public Task<Outcome<ResponseView>> Abandon(Command command, string reason, CancellationToken cancellation) =>
         WithWords(command, reason, (it, hash) => it.Response.Abandon(command.By, reason, hash!), cancellation);
@@ -233,6 +240,13 @@ internal sealed partial class ConsultationGrain(
         return Record(command, it => it.Due(Clock.Now()), AppendExtras.Silent, cancellation);
     }
 
+    /// <summary>For outsiders, a command on a hidden op-ed is decided as if nothing had its id, so that no refusal reveals it.</summary>
+    protected override Task<Outcome<Versioned<Consultation>>> Append(
+        Command command, Func<Consultation, Decision<ConsultationEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
+        base.Append(
+            command, it => it.IsHiddenFrom(command.By) ? decide(Consultation.None).Unless(ConsultationRefusals.NotFound) : decide(it),
+            extras, cancellation);
+
     protected override void WhenRecorded(AppendExtras extras)
     {
         texts.Keep(extras.Texts);
@@ -281,6 +295,25 @@ internal sealed partial class ConsultationGrain(
     private async Task<bool> Coordinates(Caller by, CancellationToken cancellation) =>
         Journal.Durable.State is { Response.IsBegun: false } it && it.ForOwner(by) is not null && await GrainFactory.MayEditForAll(by, cancellation);
 
+    /// <summary>The announcement appears in the network's feed, so a new network has to be one in which the caller could publish.</summary>
+    private async Task<Refusal?> CheckNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
+    {
+        if (network is not { } named || named == Journal.Durable.State.Profile.Network)
+        {
+            return null;
+        }
+
+        if (!NetworkId.TryFrom(named.Value, out _))
+        {
+            return ConsultationRefusals.NotYourNetwork;
+        }
+
+        var isAllowed = by.Organisation is { } own
+            ? await GrainFactory.NetworkQueries.Standings([named], own, cancellation) is [{ IsMember: true, IsClosed: false }]
+            : (await GrainFactory.NetworkQueries.Missing([named], cancellation)).IsEmpty;
+        return isAllowed ? null : ConsultationRefusals.NotYourNetwork;
+    }
+
     /// <summary>Only a centre can lead. Centres and member organisations can take part.</summary>
     private async Task<ConsultationContext> Participants(NewResponse it, CancellationToken cancellation)
     {
@@ -299,14 +332,15 @@ internal sealed partial class ConsultationGrain(
     }
 
     private async Task<SectionView> View(Section section, CancellationToken cancellation) =>
-        new(section.Summary, await texts.Body(section.Stored, cancellation));
+        new(section.Summary, await texts.Body(section.Stored, cancellation)) { PartyChanges = Journal.Durable.State.Response.PartyChanges };
 
-    private Refusal? Hidden(Caller by)
+    private Refusal? Hidden(Caller by) =>
+        Unknown(by) ?? (Journal.Durable.State.Response.Concerns(by) ? null : ConsultationRefusals.NoResponse);
+
+    private Refusal? Unknown(Caller by)
     {
         ForgetIfUnknown();
-        return Journal.Durable.State.State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
-            : Journal.Durable.State.Response.Concerns(by) ? null
-            : ConsultationRefusals.NoResponse;
+        return !Exists || Journal.Durable.State.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;
     }
 
     private Refusal? Missing(int number) => number < 1 || number > Journal.Durable.State.Response.Sections.Length ? ConsultationRefusals.NoSection : null;

@@ -9,12 +9,13 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Consultations;
 
 [GrainType("consultation-queries"), StatelessWorker, Reentrant]
-internal sealed class ConsultationQueries(IReadModel readModel, SubmittedResponses submitted, TimeProvider clock) : Grain, IConsultationQueries
+internal sealed class ConsultationQueries(IReadModel readModel, SubmittedResponses submitted, CurrentConsultations open, TimeProvider clock)
+    : Grain, IConsultationQueries
 {
     /// <summary>Many more than are open at any time.</summary>
     private const long MostCurrent = 1000;
 
-    private const string Columns =
+    internal const string Columns =
         "c.id AS id, c.revision AS revision, c.state AS state, c.owner AS owner, c.profile AS profile, c.deadline AS deadline, c.rule AS rule, c.response AS response";
 
     public Task<ImmutableArray<ConsultationView>> List(
@@ -29,6 +30,12 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
         Conditions where = new(
             ($"{table}.state =", state?.Word()), ($"{table}.deadline >=", selection.From), ($"{table}.deadline <", selection.To));
         where.Add(Criterion.NamedBy(selection).FirstOrDefault(it => it.Kind == Criterion.Centre)?.In(table == "p" ? "p.centre" : "c.owner", where));
+        ConsultationLabels.Select(selection, where);
+        if (!selection.Kinds.IsEmpty && !by.IsOperator)
+        {
+            where.Add(VisibleTo(by, where));
+        }
+
         where.When($"({table}.deadline, {id}) <", before?.Deadline, before?.Id.Value);
 
         return readModel.Query(
@@ -50,8 +57,19 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
             ORDER BY c.deadline DESC, c.id DESC LIMIT {MostCurrent}
             """,
             View, cancellation);
-        return [.. current.Where(it => SameHearing.Is(it.Profile, url, reference))];
+        return [.. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && SameHearing.Is(it.Profile, url, reference))];
     }
+
+    public async Task<ImmutableArray<CurrentConsultation>> Current(
+        Selection selection, ConsultationCursor? after, int limit, CancellationToken cancellation) =>
+        [.. (await open.Of(selection, after, cancellation)).Take(limit)];
+
+    public Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT c.id AS id FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
+        WHERE p.centre = {centre.Value} AND c.response NOT IN ('none', 'submitted')
+        """,
+        row => new ConsultationId(row.Text("id")), cancellation);
 
     public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation) =>
         await readModel.Query(
@@ -59,8 +77,21 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
             row => new ConsultationId(row.Text("consultation")), cancellation)
             is [var first, ..] ? first : ConsultationRefusals.UnknownFile;
 
-    private static ConsultationView View(IRow row)
+    /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
+    private static string VisibleTo(Caller by, Conditions where)
     {
+        var visible = $"c.kind <> {where.Value(JointTextKind.OpEd.Word())} OR c.response = 'submitted'";
+        if (by.Organisation is { } own && by.MayReadFor(own))
+        {
+            visible += $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.Value(own.Value)})";
+        }
+
+        return $"({visible})";
+    }
+
+    internal static ConsultationView View(IRow row)
+    {
+        var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         var (deadline, rule) = (row.Time("deadline"), JournalJson.Read<PlanRule>(row.Text("rule")));
         return new(
             Id: new(row.Text("id")),
@@ -68,10 +99,10 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
             Version: 0,
             State: row.Value<ConsultationState>("state"),
             Owner: new(row.Text("owner")),
-            Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile")),
+            Profile: profile,
             Deadline: deadline,
             Rule: rule,
-            Plan: Planning.Of(deadline, rule),
+            Plan: Planning.Of(profile.ReadyBy(deadline), rule),
             Response: row.Text("response") == "submitted" ? ResponseState.Submitted : null,
             Forecast: null);
     }

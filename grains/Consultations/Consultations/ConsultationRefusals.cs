@@ -99,8 +99,8 @@ internal static class ConsultationRefusals
         RefusalKind.Conflict, "amendment.decided", "The amendment was accepted or rejected before, and the decision is final. Propose another one.");
     public static Refusal AmendmentConflict { get; } = new(
         RefusalKind.Conflict, "amendment.collides",
-        "The text that the amendment replaces has changed. "
-        + "`GET …/amendments/{a}` returns the current text in `collision`. Reject the amendment with a reason, propose another one, or edit the section.");
+        "Words that the amendment changes were changed by somebody else. "
+        + "`GET …/amendments/{a}` returns the current text in `collision`. Reject the amendment, or have its author propose it again with `POST …/renew`.");
     public static Refusal NoComment { get; } = new(RefusalKind.Invalid, "comment.no_text", "Send the comment in `text`.");
     public static Refusal NoThread { get; } = new(
         RefusalKind.NotFound, "comment.not_found", "The response has no comment with this number. `…/sections/{n}/comments` lists the comments.");
@@ -169,6 +169,50 @@ internal static class ConsultationRefusals
     /// <summary>The grain renders the file again. Callers see this only after several attempts.</summary>
     public static Refusal ChangedMeanwhile { get; } = new(
         RefusalKind.Conflict, "submission.changed_meanwhile", "The response keeps changing while the file is created. Send the same request again.");
+
+    public static Refusal NotAParty { get; } = new(
+        RefusalKind.Invalid, "response.not_a_party",
+        "The organisation does not take part. Add it first, with `PUT …/response/centres/{centre}`.");
+
+    public static Refusal TooManyParties { get; } = new(
+        RefusalKind.Conflict, "response.too_many_parties",
+        "A joint text has at most 200 parties besides its lead.");
+
+    public static Refusal NotYourParty { get; } = new(
+        RefusalKind.Forbidden, "response.not_your_party",
+        "Nobody removes another party. It leaves by itself, with a key of one of its leaders.");
+
+    public static Refusal LeadStays { get; } = new(
+        RefusalKind.Conflict, "response.lead_cannot_leave",
+        "The lead cannot leave. Hand over first, with `PUT …/response/lead`, or abandon the response.");
+
+    public static Refusal NotOral { get; } = new(
+        RefusalKind.Invalid, "consultation.not_oral",
+        "Only the kind `oral-hearing` has `heldAt` and speakers.");
+
+    public static Refusal NoSchedule { get; } = new(
+        RefusalKind.Invalid, "consultation.no_schedule",
+        "An op-ed has no automatic steps. Leave `plan` out.");
+
+    public static Refusal NotPrinted { get; } = new(
+        RefusalKind.Invalid, "submission.not_printed",
+        "Submitting an op-ed makes it public. Send the export to the newspaper, and submit without `unsent` once it is printed.");
+
+    public static Refusal UnknownTopic { get; } = new(
+        RefusalKind.Invalid, "consultation.unknown_topic",
+        "Use keys of `/v1/topics` in `topics`.");
+
+    public static Refusal NotYourNetwork { get; } = new(
+        RefusalKind.Invalid, "consultation.not_your_network",
+        "Name a network that exists, has not ended, and has your organisation as a member.");
+
+    public static Refusal NotTheAuthor { get; } = new(
+        RefusalKind.Forbidden, "amendment.not_author",
+        "Only the organisation that proposed an amendment can propose it again.");
+
+    public static Refusal NothingToRenew { get; } = new(
+        RefusalKind.Conflict, "amendment.nothing_to_renew",
+        "The amendment does not collide with this version, or was accepted, erased or proposed again already.");
 
     public static Refusal NotCentres(string ids) => new(
         RefusalKind.Invalid, "consultation.not_a_centre",

@@ -25,13 +25,13 @@ internal static class DiscussionRows
                 INSERT INTO response_amendment (consultation, id, section, amendment, state, seq)
                 VALUES ({happened.Id}, {it.Id}, {it.Section}, {JournalJson.Write(it)}, {"open"}, {EventPosition.OfThisEvent})
                 """),
+            .. it.Renews is { } old ? [Close(happened.Id, old)] : ImmutableArray<Statement>.Empty,
         ],
         AmendmentAccepted it => [Statement.Of($"UPDATE response_amendment SET state = {"accepted"} WHERE consultation = {happened.Id} AND id = {it.Id}")],
         AmendmentRejected it =>
             [Statement.Of(
             $"UPDATE response_amendment SET state = {"rejected"}, reason_hash = {it.ReasonHash} WHERE consultation = {happened.Id} AND id = {it.Id}")],
-        ResponseRedacted { Part: ResponsePart.Amendment } it =>
-            [Statement.Of($"UPDATE response_amendment SET state = {"rejected"} WHERE consultation = {happened.Id} AND id = {it.Number} AND state = {"open"}")],
+        ResponseRedacted { Part: ResponsePart.Amendment } it => [Close(happened.Id, it.Number)],
         Commented { Thread: null } it =>
         [
             Statement.Of($"""
@@ -56,4 +56,7 @@ internal static class DiscussionRows
         ],
         _ => [],
     };
+
+    private static Statement Close(string consultation, int? amendment) =>
+        Statement.Of($"UPDATE response_amendment SET state = {"rejected"} WHERE consultation = {consultation} AND id = {amendment} AND state = {"open"}");
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -12,9 +13,14 @@ namespace NetworkBackend.Consultations;
 /// <param name="From">The start of the replaced range.</param>
 /// <param name="To">The end of the replaced range.</param>
 /// <param name="Stored">The hash of the stored replacement text.</param>
-internal sealed record OpenAmendment(int Id, int Section, int BasedOn, int From, int To, string Stored);
+internal sealed record OpenAmendment(int Id, int Section, int BasedOn, int From, int To, string Stored)
+{
+    /// <summary>The amendment that it proposes again, and closes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Renews { get; init; }
+}
 
-/// <summary>The replacement by which an accepted amendment created a version. A comparison of the two texts would not always find the exact range.</summary>
+/// <summary>The replacement by which an accepted amendment created a version. Only releases before 0.6.0 recorded it.</summary>
 /// <param name="Id">The amendment's number.</param>
 /// <param name="From">The start of the replaced range, in the previous version.</param>
 /// <param name="To">The end of the replaced range.</param>
@@ -24,19 +30,42 @@ internal sealed record MadeBy(int Id, int From, int To, string Stored);
 /// <summary>Comments and amendments.</summary>
 internal sealed partial record JointResponse
 {
+    /// <summary>The amendments that were proposed again.</summary>
+    public ImmutableArray<int> Renewed { get; init; } = [];
+
     public Decision<ConsultationEvent> Propose(Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
         Discusses(by, amendment.Section, plan, notOpen, now) is { } refusal ? refusal
         : amendment.BasedOn < 1 || amendment.BasedOn > Sections[amendment.Section - 1].Version ? ConsultationRefusals.NoSectionVersion
         : new AmendmentProposed(amendment with { Id = Amendments + 1 });
+
+    /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
+    /// <param name="by">The caller.</param>
+    /// <param name="old">The amendment that collides.</param>
+    /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
+    /// <param name="plan">The planned times.</param>
+    /// <param name="notOpen">Why the consultation accepts no work; null if it does.</param>
+    /// <param name="now">The current time.</param>
+    public Decision<ConsultationEvent> Renew(
+        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+    {
+        var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
+        var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
+        return ForStaff(by) switch
+        {
+            { } refusal => refusal,
+            _ when !by.IsOperator && by.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
+            _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) => ConsultationRefusals.NothingToRenew,
+            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, notOpen, now),
+        };
+    }
 
     /// <summary>Accepts an amendment and applies it to the text.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
-    /// <param name="madeBy">The exact replacement; null if only a comparison of the two texts shows it.</param>
     /// <param name="notOpen">Why the consultation accepts no work; null if it does.</param>
-    public Decision<ConsultationEvent> Accept(Caller by, int id, int carriedTo, Section? written, MadeBy? madeBy, Refusal? notOpen)
+    public Decision<ConsultationEvent> Accept(Caller by, int id, int carriedTo, Section? written, Refusal? notOpen)
     {
         if (CannotDecide(by, id, notOpen) is { } refusal)
         {
@@ -50,8 +79,8 @@ internal sealed partial record JointResponse
             : Check(written, Centres) is { } tooLong ? tooLong
             : ImmutableArray.Create<ConsultationEvent>(
                 new SectionWritten(
-                    written with { Title = section.Title, Contributors = section.Contributors, Version = section.Version + 1, Source = section.Source },
-                    madeBy), accepted);
+                    written with { Title = section.Title, Contributors = section.Contributors, Version = section.Version + 1, Source = section.Source }),
+                accepted);
     }
 
     public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? notOpen) =>
@@ -93,4 +122,11 @@ internal sealed partial record JointResponse
                 : now > plan.CommentStop && !by.IsOperator ? ConsultationRefusals.CommentsOver
                 : !IsPart(section) ? ConsultationRefusals.NoSection
                 : null);
+
+    private JointResponse With(AmendmentProposed proposed) => this with
+    {
+        OpenAmendments = OpenAmendments.RemoveAll(it => it.Id == proposed.Amendment.Renews).Add(proposed.Amendment),
+        Amendments = proposed.Amendment.Id,
+        Renewed = proposed.Amendment.Renews is { } old ? Renewed.Add(old) : Renewed,
+    };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -8,6 +9,18 @@ namespace NetworkBackend.Consultations;
 /// <summary>Verdicts and the quorum rule.</summary>
 internal sealed partial record JointResponse
 {
+    /// <summary>An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.</summary>
+    [JsonIgnore]
+    public bool CanEndSigning => HasQuorum || (Kind == JointTextKind.OpEd && QuorumOutcome == SignOffOutcome.SignersOnly);
+
+    /// <summary>What the quorum rule makes of the current signatures.</summary>
+    private SignOffOutcome QuorumOutcome => Quorum.IfMissed switch
+    {
+        _ when HasQuorum => SignOffOutcome.Met,
+        IfMissed.SubmitForSigners when Signatures.Any() => SignOffOutcome.SignersOnly,
+        _ => SignOffOutcome.NotSubmitted,
+    };
+
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
     public Decision<ConsultationEvent> Judge(Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
     {
@@ -31,8 +44,8 @@ internal sealed partial record JointResponse
         (_, ResponseState.Ready) => Decision.AlreadySo,
         (_, not ResponseState.Signing) => ConsultationRefusals.NotReady,
         _ when SignOff != SignOffOutcome.None => Decision.AlreadySo,
-        _ when !HasQuorum => ConsultationRefusals.NotReady,
-        _ => Advanced([new SignOffEnded(SignOffOutcome.Met, now)]),
+        _ when !CanEndSigning => ConsultationRefusals.NotReady,
+        _ => Advanced([new SignOffEnded(QuorumOutcome, now)]),
     };
 
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
@@ -86,9 +99,7 @@ internal sealed partial record JointResponse
     private ImmutableArray<ConsultationEvent> EndOfSignOff(DateTimeOffset stop)
     {
         var isSigning = State is ResponseState.Signing or ResponseState.Ready;
-        var outcome = isSigning && HasQuorum ? SignOffOutcome.Met
-            : isSigning && Quorum.IfMissed == IfMissed.SubmitForSigners && Signatures.Any() ? SignOffOutcome.SignersOnly
-            : SignOffOutcome.NotSubmitted;
+        var outcome = isSigning ? QuorumOutcome : SignOffOutcome.NotSubmitted;
         SignOffEnded ended = new(outcome, stop);
         return outcome == SignOffOutcome.NotSubmitted ? [ended, new ResponseAbandoned(null)] : Advanced([ended]);
     }

@@ -27,13 +27,16 @@ internal sealed partial record JointResponse
     ];
 
     /// <summary>
-    /// The verdicts named in the final text: all that are current. If the response is submitted for its signatories only, just the signatures.
+    /// The verdicts named in the final text: all that are current. In an op-ed, or if it is submitted for its signatories only, just the signatures.
     /// </summary>
     [JsonIgnore]
     public IEnumerable<CentreVerdict> Named => Centres
         .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
         .OfType<CentreVerdict>()
-        .Where(it => LapsedOn(it).IsEmpty && (it.IsSignature || !ForSignersOnly));
+        .Where(it => LapsedOn(it).IsEmpty && (it.IsSignature || !NamesSignersOnly));
+
+    [JsonIgnore]
+    public bool NamesSignersOnly => ForSignersOnly || Kind == JointTextKind.OpEd;
 
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
     public IEnumerable<PlacedFinding> Shown(Caller by)
@@ -57,6 +60,7 @@ internal sealed partial record JointResponse
         ForLead(by)
             ?? (State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : notOpen)
             ?? (State != ResponseState.Ready ? NotReady : Check(new SubmissionChange(it.Channel, it.Receipt, it.Reference, it.PublishedUrl)))
+            ?? (it.IsUnsent && Kind == JointTextKind.OpEd ? ConsultationRefusals.NotPrinted : null)
             ?? (it.Contact is { } contact ? ResponseContactFields.All.Check(contact) : null);
 
     /// <param name="by">The caller.</param>

@@ -38,6 +38,11 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Signature, plan.SignOffStop);
         }
 
+        if (IsUnderWay && !UnseenBy(organisation).IsEmpty)
+        {
+            yield return new(WaitingTypes.Parties, deadline);
+        }
+
         if (BlockedBy.Contains(organisation))
         {
             yield return new(WaitingTypes.Findings, deadline);

@@ -22,6 +22,7 @@ internal sealed partial record JointResponse
     public static ImmutableArray<string> Languages { get; } = ["nb", "nn", "en"];
 
     public ResponseState State { get; init; }
+    public JointTextKind Kind { get; init; }
     public OrganisationId Lead { get; init; }
 
     /// <summary>The participants, the lead first.</summary>
@@ -94,8 +95,8 @@ internal sealed partial record JointResponse
         Caller by, Consultation hearing, NewResponse it, ConsultationContext facts, ImmutableArray<Section> sections, DateTimeOffset now)
     {
         ImmutableArray<OrganisationId> centres = [it.Lead, .. it.Centres.Where(centre => centre != it.Lead).Distinct()];
-        var rule = by.IsOperator ? hearing.Rule : Planning.Fitted(hearing.Deadline, hearing.Rule, now);
-        var isLate = now > Planning.Of(hearing.Deadline, rule).SignOffStop;
+        var rule = by.IsOperator ? hearing.Rule : hearing.FittedRule(now);
+        var isLate = now > (hearing with { Rule = rule }).Plan.SignOffStop;
         var refusal = hearing.ForOwner(by, facts.Coordinates) ?? hearing.NotOpenTo(by, now)
             ?? (IsBegun ? ConsultationRefusals.ResponseExists
                 : isLate && !by.IsOperator ? ConsultationRefusals.SignOffOver
@@ -187,7 +188,7 @@ internal sealed partial record JointResponse
             Order = Order is { } order && !order.Contains(it.Section.Number) ? order.Add(it.Section.Number) : Order,
         },
         SectionsArranged it => this with { Order = it.Numbers },
-        AmendmentProposed it => this with { OpenAmendments = OpenAmendments.Add(it.Amendment), Amendments = it.Amendment.Id },
+        AmendmentProposed it => With(it),
         AmendmentAccepted it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
         AmendmentRejected it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
         Commented it => this with { Comments = it.Id },
@@ -207,6 +208,11 @@ internal sealed partial record JointResponse
         SubmissionChanged it => this with { Submission = Submission! with { Facts = it.Facts } },
         OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
         ResponseRedacted it => With(it),
+        PartyAdded it => With(it),
+        PartyLeft it => With(it),
+        LeadChanged it => With(it),
+        PartyChangesSeen it => With(it),
+        SpeakersChosen it => this with { ChosenSpeakers = it.Speakers },
         TextReplaced it => this with { Replaced = Replaced.Add(it) },
         ReplacementSeen it => this with { Replaced = Replaced.RemoveAll(one => (one.Section, one.Of) == (it.Section, it.Of)) },
         _ => this,

@@ -13,8 +13,11 @@ internal static class Notices
         var centres = it.After.Response.Centres;
         return it.Change switch
         {
-            ConsultationChanged when it.After.Plan != it.Before.Plan => Notify("consultation.plan_moved", centres),
+            ConsultationChanged when it.After.Milestones != it.Before.Milestones => Notify("consultation.plan_moved", centres),
             ResponseBegun => Notify("response.begun", centres),
+            PartyAdded => Notify("response.party_added", centres),
+            PartyLeft => [.. Notify("response.party_left", it.Before.Response.Centres), .. Notify("response.findings_open", HeldUp())],
+            LeadChanged => Notify("response.lead_changed", centres),
             ResponseFrozen => Notify("response.frozen", centres),
             SigningBegun => [.. Notify("response.signing", centres), .. Notify("response.findings_open", HeldUp())],
             ResponseReopened => Notify("response.reopened", centres),

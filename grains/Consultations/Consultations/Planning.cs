@@ -8,6 +8,12 @@ internal static class Planning
 {
     private const int MostDays = 1000;
 
+    /// <summary>The rule of a text without automatic steps.</summary>
+    public static PlanRule ByHand { get; } = new(0, 0, 0, []);
+
+    /// <summary>A plan in which nothing is ever too late.</summary>
+    public static ConsultationPlan Unlimited { get; } = new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
+
     public static ConsultationPlan Of(DateTimeOffset deadline, PlanRule rule) => new(
         Oslo.DaysBefore(deadline, rule.DraftFreezeDays), Oslo.DaysBefore(deadline, rule.CommentStopDays), Oslo.DaysBefore(deadline, rule.SignOffStopDays));
 

@@ -10,10 +10,9 @@ namespace NetworkBackend.Consultations;
 /// <param name="Version">The section's version with which it was merged.</param>
 /// <param name="Written">The resulting section; null if the text already contains the amendment, or on a conflict.</param>
 /// <param name="Text">The resulting text, to be stored.</param>
-/// <param name="MadeBy">The exact replacement; null if only a comparison of the two texts shows it.</param>
 /// <param name="Collision">The conflicting edit; null if there is none.</param>
 /// <param name="Refusal">Why the resulting text is invalid; null if it is valid.</param>
-internal sealed record RebasedAmendment(int Version, Section? Written, StoredText? Text, MadeBy? MadeBy, AmendmentCollision? Collision, Refusal? Refusal);
+internal sealed record RebasedAmendment(int Version, Section? Written, StoredText? Text, AmendmentCollision? Collision, Refusal? Refusal);
 
 /// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
 internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
@@ -34,38 +33,50 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     /// <summary>Merges an open amendment with all edits made since.</summary>
     public async Task<RebasedAmendment> Carry(ConsultationId id, OpenAmendment amendment, Section now, CancellationToken cancellation)
     {
-        var (basedOn, text, since) = await Since(id, amendment, now.Version, cancellation);
-        Replacement replacement = new(amendment.From, amendment.To, await texts.Body(amendment.Stored, cancellation));
-        if (replacement.Check(basedOn) is not null)
+        RebasedAmendment unchanged = new(now.Version, Written: null, Text: null, Collision: null, Refusal: null);
+        var current = await texts.Body(now.Stored, cancellation);
+        var merged = await Merged(id, amendment, current, cancellation);
+        if (merged is not { Conflict: null })
         {
-            return new(now.Version, null, null, null, new("", "", 0, 0), null); // the text that it replaces was redacted
+            return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var fate = Amendment.Carry(basedOn, replacement, since);
-        return fate switch
-        {
-            AmendmentApplies it => Take(amendment, now, text, it.Replacement),
-            AmendmentConflict it => new(now.Version, null, null, null, new(it.Wanted, it.Now, it.From, it.To), null),
-            _ => new(now.Version, null, null, null, null, null),
-        };
+        var (section, stored, refusal) = ResponseTexts.Section(now.Number, new(now.Title, merged.Text, null));
+        return stored?.Body == current ? unchanged : unchanged with { Written = section, Text = stored, Refusal = refusal };
     }
+
+    /// <summary>An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.</summary>
+    public async Task<Replacement?> Renewal(
+        ConsultationId id, JointResponse response, AmendmentView amendment, Section version, CancellationToken cancellation)
+    {
+        var text = await texts.Body(version.Stored, cancellation);
+        var merged = await MergedIfPending(id, response, amendment, text, cancellation);
+        return merged?.Conflict is null ? null : Amendment.Between(text, merged.Text);
+    }
+
+    public async Task<AmendmentView?> Find(ConsultationId id, int amendment, CancellationToken cancellation) =>
+        (await Amendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
 
     /// <summary>An amendment with its differences to the text, and the conflicting edit if it is open and has one.</summary>
     public async Task<AmendmentShown?> Show(ConsultationId id, JointResponse response, int amendment, CancellationToken cancellation)
     {
-        var found = (await Amendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
+        var found = await Find(id, amendment, cancellation);
         if (found is null || await SectionHistory.At(readModel, id, found.Section, found.Amendment.BasedOn, cancellation) is not { } basedOn)
         {
             return null;
         }
 
         var body = await texts.Body(basedOn.Stored, cancellation);
-        Replacement it = new(found.Amendment.From, found.Amendment.To, found.Amendment.Text);
-        var open = response.OpenAmendments.FirstOrDefault(one => one.Id == amendment);
-        var carried = open is null ? null : await Carry(id, open, response.Sections[open.Section - 1], cancellation);
+        Replacement range = new(found.Amendment.From, found.Amendment.To, found.Amendment.Text);
 
         // Without the text that it replaces, which was redacted, nothing can be compared.
-        return new(found, it.Check(body) is null ? Difference.Runs(body, Replacements.Apply(body, it)) : [], carried?.Collision);
+        var runs = range.Check(body) is null ? Difference.Runs(body, Replacements.Apply(body, range)) : [];
+        var current = await texts.Body(response.Sections[found.Section - 1].Stored, cancellation);
+        var merged = await MergedIfPending(id, response, found, current, cancellation);
+        return new(found, runs, found.State == AmendmentState.Open ? CollisionOf(merged) : null)
+        {
+            IfRenewed = merged?.Conflict is null ? [] : Difference.Runs(current, merged.Text),
+        };
     }
 
     public async Task<ImmutableArray<AmendmentView>> Amendments(
@@ -88,7 +99,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             var text = await texts.Body(it.Amendment.Stored, cancellation);
             amendments.Add(new(
                 it.Amendment.Id, it.Amendment.Section, new(it.Amendment.BasedOn, it.Amendment.From, it.Amendment.To, text),
-                it.State, it.By.At, it.By.Person, it.By.Organisation, it.Reason is null ? null : await texts.Body(it.Reason, cancellation)));
+                it.State, it.By.At, it.By.Person, it.By.Organisation, it.Reason is null ? null : await texts.Body(it.Reason, cancellation))
+            {
+                Renews = it.Amendment.Renews,
+            });
         }
 
         return amendments.ToImmutable();
@@ -112,7 +126,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
 
     /// <summary>
     /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for those who answer for the section. Everybody
-    /// who wrote in a thread is notified again when somebody else replies.
+    /// who wrote in a thread is notified again when somebody else replies. An amendment that collides also waits for its author.
     /// </summary>
     public async Task<ImmutableArray<int>> Unanswered(ConsultationId id, JointResponse response, OrganisationId organisation, CancellationToken cancellation)
     {
@@ -123,10 +137,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
 
         var suggested = await readModel.Query(
             $"""
-            SELECT a.section AS section, j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
+            SELECT a.id AS id, a.section AS section, j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
             WHERE a.consultation = {id.Value} AND a.state = {"open"}
             """,
-            row => (Section: (int)row.Long("section"), By: row.IdOrNull<OrganisationId>("organisation")), cancellation);
+            row => (Id: (int)row.Long("id"), Section: (int)row.Long("section"), By: row.IdOrNull<OrganisationId>("organisation")), cancellation);
         var said = await readModel.Query(
             $"""
             SELECT c.section AS section, c.id AS id, c.thread AS thread, c.resolved AS resolved, j.organisation AS organisation
@@ -141,8 +155,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             where !first.IsSettled && thread.Last().By != organisation
             where thread.Any(it => it.By == organisation) || (thread.All(it => it.By == first.By) && response.AnswersFor(organisation, first.Section))
             select first.Section;
-        return [.. suggested.Where(it => it.By != organisation && response.AnswersFor(organisation, it.Section)).Select(it => it.Section).Concat(asking)
-            .Distinct().Order()];
+        var toDecide = suggested.Where(it => it.By != organisation && response.AnswersFor(organisation, it.Section));
+        var own = response.OpenAmendments.IntersectBy(suggested.Where(it => it.By == organisation).Select(it => it.Id), it => it.Id);
+        var toRenew = await SectionsWithCollisions(id, response, own, cancellation);
+        return [.. toDecide.Select(it => it.Section).Union(asking).Union(toRenew).Order()];
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
@@ -151,40 +167,57 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}", row => (int?)row.Long("section"),
             cancellation)).SingleOrDefault();
 
-    private static RebasedAmendment Take(OpenAmendment amendment, Section now, string text, Replacement replacement)
+    private async Task<HashSet<int>> SectionsWithCollisions(
+        ConsultationId id, JointResponse response, IEnumerable<OpenAmendment> amendments, CancellationToken cancellation)
     {
-        var (before, _) = NormalisedText.Of(text);
-        var (edit, refusal) = TextEdit.Replace(before!, replacement);
-        if (edit is null)
+        HashSet<int> sections = [];
+        foreach (var amendment in amendments.Where(it => it.BasedOn < response.Sections[it.Section - 1].Version))
         {
-            return new(now.Version, null, null, null, null, refusal);
+            var current = await texts.Body(response.Sections[amendment.Section - 1].Stored, cancellation);
+            if (!sections.Contains(amendment.Section) && await Merged(id, amendment, current, cancellation) is { Conflict: not null })
+            {
+                sections.Add(amendment.Section);
+            }
         }
 
-        var (section, stored, unwritable) = ResponseTexts.Section(now.Number, new(now.Title, edit.Text.Text, null));
-        var isExact = edit.Replacements is [var only] && only == replacement;
-        return new(now.Version, section, stored, isExact ? new(amendment.Id, replacement.From, replacement.To, amendment.Stored) : null, null, unwritable);
+        return sections;
     }
 
-    /// <summary>The text on which an amendment is based, the current text, and the edits of each version in between.</summary>
-    private async Task<(string BasedOn, string Now, List<ImmutableArray<Replacement>> Edits)> Since(
-        ConsultationId id, OpenAmendment amendment, int upTo, CancellationToken cancellation)
+    private static AmendmentCollision? CollisionOf(MergedAmendment? merged) => merged switch
     {
-        var first = await SectionHistory.At(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
-            ?? throw new InvalidDataException($"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing.");
-        var basedOn = await texts.Body(first.Stored, cancellation);
-        List<ImmutableArray<Replacement>> edits = [];
-        var text = basedOn;
-        foreach (var (section, madeBy) in (await SectionHistory.Since(readModel, id, amendment.Section, amendment.BasedOn, cancellation))
-            .Where(it => it.Section.Version <= upTo))
-        {
-            var next = await texts.Body(section.Stored, cancellation);
-            Replacement? made = madeBy is null ? null : new(madeBy.From, madeBy.To, await texts.Body(madeBy.Stored, cancellation));
+        null => new("", "", 0, 0), // the text that it replaces was redacted
+        { Conflict: { } it } => new(it.Wanted, it.Now, it.From, it.From + it.Now.Length),
+        _ => null,
+    };
 
-            // If one of the texts was redacted, the recorded replacement no longer leads from one version to the next.
-            edits.Add(made is { } exact && exact.Check(text) is null && Replacements.Apply(text, exact) == next ? [exact] : Difference.Between(text, next));
-            text = next;
+    /// <summary>Null also for an amendment that was accepted, erased or proposed again.</summary>
+    private async Task<MergedAmendment?> MergedIfPending(
+        ConsultationId id, JointResponse response, AmendmentView amendment, string current, CancellationToken cancellation)
+    {
+        if (amendment.State == AmendmentState.Accepted || response.Renewed.Contains(amendment.Id))
+        {
+            return null;
         }
 
-        return (basedOn, text, edits);
+        var rows = await readModel.Query(
+            $"SELECT amendment FROM response_amendment WHERE consultation = {id.Value} AND id = {(long)amendment.Id}",
+            row => JournalJson.Read<OpenAmendment>(row.Text("amendment")), cancellation);
+        return response.Redacted.Contains(rows[0].Stored) ? null : await Merged(id, rows[0], current, cancellation);
+    }
+
+    /// <summary>Null if the version that the amendment is based on was erased.</summary>
+    private async Task<MergedAmendment?> Merged(ConsultationId id, OpenAmendment amendment, string current, CancellationToken cancellation)
+    {
+        var version = await SectionHistory.At(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
+            ?? throw new InvalidDataException($"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing.");
+        var basedOn = await texts.Body(version.Stored, cancellation);
+        if (basedOn.Length == 0 && version.Bytes > 0)
+        {
+            return null;
+        }
+
+        Replacement range = new(amendment.From, amendment.To, await texts.Body(amendment.Stored, cancellation));
+        var proposed = Replacements.Apply(basedOn, range);
+        return Amendment.MergeInto(basedOn, NormalisedText.Of(proposed).Text?.Text ?? proposed, current);
     }
 }

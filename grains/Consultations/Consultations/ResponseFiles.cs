@@ -45,7 +45,21 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(WrittenText.Hash("", body), "", "", body);
     }
 
-    private static string TitleOf(Consultation of) => new Wording(of.Response.Language).ResponseTo(of.Profile.Title);
+    private static string TitleOf(Consultation of) => of.Profile.Kind switch
+    {
+        JointTextKind.OpEd => of.Profile.Title,
+        JointTextKind.OralHearing => new Wording(of.Response.Language).NotesFor(of.Profile.Title),
+        _ => new Wording(of.Response.Language).ResponseTo(of.Profile.Title),
+    };
+
+    private static DocumentModel DocumentOf(Consultation of, ExportedResponse text, Dictionary<OrganisationId, string> names) =>
+        of.Profile.Kind switch
+        {
+            JointTextKind.OpEd => OpEdDocumentModel.Of(text),
+            JointTextKind.OralHearing =>
+                ResponseDocumentModel.OfOralHearing(text, of.Profile.HeldAt, [.. of.Response.NamedSpeakers.Select(it => names[it])]),
+            _ => ResponseDocumentModel.Of(text),
+        };
 
     /// <summary>The contact details in a submission; none if they were erased, or are from an earlier release.</summary>
     private async Task<ResponseSender> Sender(Submission of, CancellationToken cancellation) =>
@@ -61,7 +75,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
     private async Task<ImmutableArray<NamedCentre>> Names(JointResponse of, CancellationToken cancellation)
     {
-        OrganisationId[] centres = [.. of.Named.Select(it => it.Centre).Prepend(of.Lead).Distinct()];
+        OrganisationId[] centres = [.. of.Named.Select(it => it.Centre).Prepend(of.Lead).Union(of.Speakers)];
         var names = await grains.NamesOfAny(centres, cancellation);
         return [.. centres.Select(id => new NamedCentre(id, names[id]))];
     }
@@ -106,7 +120,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
-        var content = await Task.Run(() => ExportFile.Of(ResponseDocumentModel.Of(response), Word(format)));
+        var content = await Task.Run(() => ExportFile.Of(DocumentOf(of, response, name), Word(format)));
         return new(format, ImmutableCollectionsMarshal.AsImmutableArray(content), new(Convert.ToHexStringLower(SHA256.HashData(content))))
         {
             Title = TitleOf(of),
@@ -116,7 +130,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
     private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => IsLeadNamed(of) ? names[of.Lead] : "";
 
-    private static bool IsLeadNamed(JointResponse of) => !of.ForSignersOnly || of.Named.Any(it => it.Centre == of.Lead);
+    private static bool IsLeadNamed(JointResponse of) => !of.NamesSignersOnly || of.Named.Any(it => it.Centre == of.Lead);
 
     private static ExportFormat Word(ResponseFormat format) => format switch
     {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
@@ -20,7 +21,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Profile: it.Profile,
             Deadline: it.Deadline,
             Rule: it.Rule,
-            Plan: it.Plan,
+            Plan: it.Milestones,
             Response: it.Response.Concerns(by) || it.Response.State == ResponseState.Submitted ? it.Response.State : null,
             Forecast: it.Response.Concerns(by) ? Forecast(it) : null)
         {
@@ -58,6 +59,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Reason: it.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null)
         {
             Deleted = [.. it.Deleted.Select(section => section.Summary)],
+            Kind = it.Kind,
+            Speakers = it.Speakers,
+            Characters = of.State.IsOpEd ? await Characters(it, cancellation) : null,
+            CanEndSigning = it.ShowsVerdicts && it.CanEndSigning,
             IsSignOffOver = it.SignOff != SignOffOutcome.None,
         };
     }
@@ -86,9 +91,17 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Outcome: [.. it.Outcome.Select(point => new OutcomePoint(words[point.Asked], point.Outcome, point.Note is { } note ? words[note] : null))],
             IsFull: isFull)
         {
+            Speakers = [.. of.Response.NamedSpeakers],
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? it.At,
         };
+    }
+
+    private async Task<int> Characters(JointResponse response, CancellationToken cancellation)
+    {
+        var parts = response.Parts.RemoveAll(it => it.Bytes == 0);
+        var bodies = await texts.Bodies([.. parts.Select(it => it.Stored).Distinct()], cancellation);
+        return OpEdDocumentModel.Characters([.. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored]))]);
     }
 
     private Forecast Forecast(Consultation of)
@@ -97,6 +110,6 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         return new(
             it.ShowsVerdicts ? it.Signatures.Count() : null, it.Quorum.AtLeast,
             it.ShowsVerdicts ? it.Centres.Length - it.Unanswered.Count() : it.Verdicts.Length, it.Centres.Length,
-            Oslo.DaysBetween(clock.GetUtcNow(), of.Plan.SignOffStop));
+            Oslo.DaysBetween(clock.GetUtcNow(), of.Milestones.SignOffStop));
     }
 }

@@ -15,7 +15,6 @@ internal static class SectionHistory
 
     private static readonly string one = $"{events} AND s.version = @p2";
 
-    private static readonly string later = $"{events} AND s.version > @p2 ORDER BY s.version";
 
     /// <summary>A section in a given version; null if there is none.</summary>
     public static async Task<Section?> At(IReadModel readModel, ConsultationId id, int number, int version, CancellationToken cancellation) =>
@@ -36,11 +35,6 @@ internal static class SectionHistory
                 return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation) { IsErased = erased.Contains(section.Stored) };
             },
             cancellation);
-
-    /// <summary>The versions after a given one, with the amendments that created them.</summary>
-    public static Task<ImmutableArray<SectionWritten>> Since(
-        IReadModel readModel, ConsultationId id, int number, int version, CancellationToken cancellation) =>
-        readModel.Query(new Statement(later, [id.Value, (long)number, (long)version]), Written, cancellation);
 
     /// <summary>The three-way comparison of a refused edit, the current text and their common base.</summary>
     public static ImmutableArray<DifferencePart> Compared(string basedOn, string mine, string theirs) =>

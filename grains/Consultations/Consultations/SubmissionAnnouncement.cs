@@ -17,12 +17,28 @@ internal static class SubmissionAnnouncement
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Of(it.Name));
         var signed = new Wording(of.Response.Language).Enumerate([.. of.Response.Named.Where(it => it.IsSignature).Select(it => names[it.Centre])]);
         var (issuer, title) = (MarkdownEscapes.Of(of.Profile.Issuer), MarkdownEscapes.Of(of.Profile.Title));
-        var (heading, body) = of.Response.Language switch
+        Phrases say = new(of.Response.Language);
+        var (label, sentence) = of.Profile.Kind switch
         {
-            "en" => ($"Joint consultation response: {of.Profile.Title}", $"{signed} answered *{title}* together, to {issuer}.\n"),
-            "nn" => ($"Felles høyringssvar: {of.Profile.Title}", $"{signed} har svara saman på høyringa *{title}* frå {issuer}.\n"),
-            _ => ($"Felles høringssvar: {of.Profile.Title}", $"{signed} har svart sammen på høringen *{title}* fra {issuer}.\n"),
+            JointTextKind.OpEd => (
+                say["Kronikk", "Op-ed"],
+                say[
+                    $"{signed} har skrevet kronikken *{title}* i {issuer}.",
+                    $"{signed} har skrive kronikken *{title}* i {issuer}.",
+                    $"{signed} wrote the op-ed *{title}* in {issuer}."]),
+            JointTextKind.OralHearing => (
+                say["Muntlig høring", "Munnleg høyring", "Oral hearing"],
+                say[
+                    $"{signed} står bak et notat til den muntlige høringen *{title}* hos {issuer}.",
+                    $"{signed} står bak eit notat til den munnlege høyringa *{title}* hos {issuer}.",
+                    $"{signed} agreed on notes for the oral hearing *{title}* at {issuer}."]),
+            _ => (
+                say["Felles høringssvar", "Felles høyringssvar", "Joint consultation response"],
+                say[
+                    $"{signed} har svart sammen på høringen *{title}* fra {issuer}.",
+                    $"{signed} har svara saman på høyringa *{title}* frå {issuer}.",
+                    $"{signed} answered *{title}* together, to {issuer}."]),
         };
-        return new(of.Response.Language, WrittenText.Title(heading), body);
+        return new(of.Response.Language, WrittenText.Title($"{label}: {of.Profile.Title}"), $"{sentence}\n");
     }
 }

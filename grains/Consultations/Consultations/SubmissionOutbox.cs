@@ -38,7 +38,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         var signed = all.RemoveRange(await grains.CentreQueries.Missing(all, CancellationToken.None));
         var owner = signed.IsEmpty || signed.Contains(of.Response.Lead) ? of.Response.Lead : signed[0];
         var update = grains.Update(SubmissionAnnouncement.IdFor(id));
-        UpdateContent content = new([SubmissionAnnouncement.Of(of, submission)], [], [], []);
+        UpdateContent content = new([SubmissionAnnouncement.Of(of, submission)], of.Profile.Topics, [], of.Profile.Network is { } network ? [network] : []);
         if ((await update.Draft(CommandFor("draft"), new(owner, content, signed.Remove(owner), submission.At), CancellationToken.None)).Refusal is { } refusal)
         {
             throw new StorageException(refusal.Code, refusal.Detail);

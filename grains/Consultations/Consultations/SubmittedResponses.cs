@@ -17,7 +17,7 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
     public async IAsyncEnumerable<SubmittedResponse> Of(
         Selection selection, ResponseCursor? before, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var criteria = await selector.Criteria(selection, cancellation);
+        var criteria = await selector.Criteria(selection with { Networks = [], Topics = [], Kinds = [] }, cancellation);
         var withWords = selection.Words is { } words ? await new WordFilter(search, ThingKind.Consultation, words).All(cancellation) : null;
         ImmutableArray<SubmittedResponse> page;
         do
@@ -40,9 +40,9 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
     {
         Conditions where = new(("s.at >=", selection.From), ("s.at <", selection.To));
         where.When("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
+        ConsultationLabels.Select(selection, where);
         return where.Of($"""
-            SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed,
-              (SELECT g.at FROM change g WHERE g.resource = 'consultation' AND g.id = c.id ORDER BY g.seq DESC LIMIT 1) AS changed
+            SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed, c.changed AS changed
             FROM response_submission s JOIN consultation_row c ON c.id = s.consultation
             WHERE {where} ORDER BY s.at DESC, s.consultation DESC LIMIT {where.Value(AtOnce)}
             """);
@@ -53,6 +53,11 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         return new(
             new(row.Text("id")), profile.Title, profile.Issuer, row.Time("at"), row.Time("changed"),
-            JournalJson.Read<ImmutableArray<OrganisationId>>(row.Text("signed")));
+            JournalJson.Read<ImmutableArray<OrganisationId>>(row.Text("signed")))
+        {
+            Kind = profile.Kind,
+            Network = profile.Network,
+            Topics = profile.Topics,
+        };
     }
 }

@@ -57,6 +57,9 @@ internal sealed record FoundHearing(Uri Address, string Title, string Issuer, st
 
     /// <summary>The deadline for written notes to an oral hearing; null if there is none.</summary>
     public DateTimeOffset? NotesDeadline { get; init; }
+
+    /// <summary>When an oral hearing begins; null if the list does not say.</summary>
+    public DateTimeOffset? HeldAt { get; init; }
 }
 
 /// <summary>Parses lists of hearings, and the pages of single hearings.</summary>
@@ -143,7 +146,15 @@ internal static partial class HearingReader
                 cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null), deadline)
             {
                 Subject = string.Join(' ', [.. titles, committee]), IsOral = toTakePart is not null, NotesDeadline = toTakePart is null ? null : forNotes,
+                HeldAt = toTakePart is null ? null : FirstSitting(hearing),
             };
+    }
+
+    private static DateTimeOffset? FirstSitting(JsonElement hearing)
+    {
+        var hasSittings = hearing.TryGetProperty("horingstidspunkt_liste", out var list) && list.ValueKind == JsonValueKind.Array;
+        var sittings = hasSittings ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object) : [];
+        return sittings.Min(it => Time(Text(it, "tidspunkt"))) ?? Time(Text(hearing, "start_dato"));
     }
 
     private static string? Text(JsonElement of, string name) => !of.TryGetProperty(name, out var value) ? null

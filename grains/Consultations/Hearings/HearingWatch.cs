@@ -96,6 +96,7 @@ internal sealed partial class HearingWatch(
         else if (hearing.Deadline is { } deadline)
         {
             await Move(hearing.Address, IdOf(hearing.Address), deadline, cancellation); // this list contains the deadline
+            await MoveSitting(hearing, cancellation);
         }
     }
 
@@ -140,8 +141,12 @@ internal sealed partial class HearingWatch(
             }
             else
             {
-                var discovered = await GrainFactory.Consultation(id).Discover(
-                    new(Caller.System, $"hearing:{id}", ""), new(owner, profile, deadline, PlanRule.Usual), cancellation);
+                var kind = isToTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
+                NewConsultation found = new(owner, profile with { Kind = kind }, deadline, PlanRule.Usual)
+                {
+                    HeldAt = isToTakePart && hearing.HeldAt is { } heldAt ? new(heldAt, null) : null,
+                };
+                var discovered = await GrainFactory.Consultation(id).Discover(new(Caller.System, $"hearing:{id}", ""), found, cancellation);
                 if (!discovered.Succeeded && discovered.Refusal.Kind is not (RefusalKind.Invalid or RefusalKind.Conflict))
                 {
                     return; // the next pass tries again
@@ -151,7 +156,8 @@ internal sealed partial class HearingWatch(
 
         var said = deadline is null ? null : Oslo.InstantOf(deadline).Instant;
         var seen = Statement.Of($"""
-            INSERT INTO hearing_seen (address, consultation, deadline, looked) VALUES ({hearing.Address.AbsoluteUri}, {(deadline is null ? null : id.Value)}, {said}, {Clock.Now()})
+            INSERT INTO hearing_seen (address, consultation, deadline, looked, held_at)
+            VALUES ({hearing.Address.AbsoluteUri}, {(deadline is null ? null : id.Value)}, {said}, {Clock.Now()}, {hearing.HeldAt})
             ON CONFLICT (address) DO NOTHING
             """);
         await store.Write([seen], Clock.Now(), cancellation);
@@ -204,6 +210,26 @@ internal sealed partial class HearingWatch(
         {
             Command command = new(Caller.System, $"hearing:{id}:{deadline.UtcDateTime:O}:{hearing.Value.Revision}", "");
             await GrainFactory.Consultation(id).Change(command, null, new(null, null, null, new Moment(deadline, null), null, null, null), cancellation);
+        }
+    }
+
+    /// <summary>The same for the time of an oral hearing, which a committee often sets later. Other kinds refuse it.</summary>
+    private async Task MoveSitting(FoundHearing hearing, CancellationToken cancellation)
+    {
+        if (hearing.HeldAt is not { } heldAt || heldAt <= Clock.Now())
+        {
+            return;
+        }
+
+        var address = hearing.Address.AbsoluteUri;
+        var moved = await readModel.Query(
+            $"SELECT consultation FROM hearing_seen WHERE address = {address} AND (held_at IS NULL OR held_at <> {heldAt})",
+            row => row.IdOrNull<ConsultationId>("consultation"), cancellation);
+        if (moved is [{ } id])
+        {
+            Command command = new(Caller.System, $"hearing:{id}:held:{Clock.Now().UtcDateTime:O}", "");
+            await GrainFactory.Consultation(id).Change(command, null, ConsultationChange.None with { HeldAt = new(heldAt, null) }, cancellation);
+            await store.Write([Statement.Of($"UPDATE hearing_seen SET held_at = {heldAt} WHERE address = {address}")], Clock.Now(), cancellation);
         }
     }
 

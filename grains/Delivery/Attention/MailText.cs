@@ -23,7 +23,7 @@ internal static class MailText
         foreach (var task in tasks)
         {
             var deadline = task.Deadline is { } at ? $" ({say["innen", "innan", "by"]} {MailDates.Day(at, say)})" : "";
-            text.AppendLine(CultureInfo.InvariantCulture, $"{StepOf(task.Type, say)}{OnOneLine(task.TitleIn(language))}{deadline}").AppendLine(
+            text.AppendLine(CultureInfo.InvariantCulture, $"{JointTextSteps.Of(task, say) ?? StepOf(task.Type, say)}{OnOneLine(task.TitleIn(language))}{deadline}").AppendLine(
                 CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
         }
 
@@ -38,45 +38,9 @@ internal static class MailText
         return ($"{name}: {tasks.Count} {news}", text.ToString());
     }
 
-    /// <summary>What to do, where the title does not say it: that of a hearing says only what the ministry asks.</summary>
+    /// <summary>What to do, where the title does not say it.</summary>
     private static string StepOf(string task, Phrases say) => task switch
     {
-        WaitingTypes.Hearing => say[
-            "Vil dere svare på høringen? ",
-            "Vil de svare på høyringa? ",
-            "Will you respond to the consultation? "],
-        WaitingTypes.Section => say[
-            "Skriv deres del av høringssvaret: ",
-            "Skriv dykkar del av høyringssvaret: ",
-            "Write your section of the joint response: "],
-        WaitingTypes.Discussion => say[
-            "Svar på forslag til høringssvaret: ",
-            "Svar på forslag til høyringssvaret: ",
-            "Reply to suggestions for the joint response: "],
-        WaitingTypes.Replaced => say[
-            "Se hva som ble endret i høringssvaret: ",
-            "Sjå kva som vart endra i høyringssvaret: ",
-            "See what was changed in the joint response: "],
-        WaitingTypes.Signing => say[
-            "Be sentrene signere høringssvaret: ",
-            "Be sentera signere høyringssvaret: ",
-            "Ask the centres to sign the joint response: "],
-        WaitingTypes.Signature => say[
-            "Les og signer høringssvaret: ",
-            "Les og signer høyringssvaret: ",
-            "Read and sign the joint response: "],
-        WaitingTypes.Findings => say[
-            "Se etter personopplysninger i høringssvaret: ",
-            "Sjå etter personopplysningar i høyringssvaret: ",
-            "Check the joint response for personal data: "],
-        WaitingTypes.Sending => say[
-            "Send høringssvaret: ",
-            "Send høyringssvaret: ",
-            "Send the joint response: "],
-        WaitingTypes.Submission => say[
-            "Lag det ferdige høringssvaret: ",
-            "Lag det ferdige høyringssvaret: ",
-            "Finish the joint response: "],
         WaitingTypes.Reshaped => say[
             "Se hva som er endret i aktiviteten: ",
             "Sjå kva som er endra i aktiviteten: ",

@@ -52,10 +52,14 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
             Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
-            .Select(it => (it.Update is null || by.MayReadUpdates()) && (it.Activity is null || by.MayReadActivities()) ? it
-                : it with { Title = "", EnglishTitle = null })
+            .Select(it => MayReadTitle(by, it) ? it : it with { Title = "", EnglishTitle = null })
             .ToImmutableArray();
     }
+
+    private static bool MayReadTitle(Caller by, WaitingTask task) =>
+        (task.Update is null || by.MayReadUpdates())
+        && (task.Activity is null || by.MayReadActivities())
+        && (task.TextKind != JointTextKind.OpEd || by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"));
 
     private async Task<IEnumerable<WaitingTask>> Responses(Caller staff, OrganisationId centre, CancellationToken cancellation)
     {
@@ -64,16 +68,17 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             SELECT c.id AS id, c.profile AS profile FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
             WHERE p.centre = {centre.Value} AND p.state = 'open' AND c.response IN ('drafting', 'frozen', 'signing', 'ready', 'submitted') ORDER BY p.deadline, p.consultation LIMIT {(long)AtOnce}
             """,
-            row => (Id: new ConsultationId(row.Text("id")), JournalJson.Read<ConsultationProfile>(row.Text("profile")).Title),
+            row => (Id: new ConsultationId(row.Text("id")), Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile"))),
             cancellation);
         List<WaitingTask> tasks = [];
-        foreach (var (id, title) in underWay)
+        foreach (var (id, profile) in underWay)
         {
             // The owner of a consultation need not take part in the response.
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
                 tasks.AddRange(waiting.Steps.Select(
-                    it => new WaitingTask(it.Type, title, it.Until, Consultation: id) { AskedBy = it.By, Section = it.Section }));
+                    it => new WaitingTask(it.Type, profile.Title, it.Until, Consultation: id)
+                        { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind }));
             }
         }
 
@@ -88,7 +93,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var coordinates = await GrainFactory.MayEditForAll(new(null, centre, Role.Editor, [], null), cancellation);
         return await readModel.Query(
             $"""
-            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
+            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline, c.kind AS kind FROM consultation_row c
             WHERE c.state = 'discovered' AND c.deadline > {clock.GetUtcNow()}
               AND (c.owner = {centre.Value} OR ({(coordinates ? 1L : 0L)} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
               AND NOT EXISTS (SELECT 1 FROM consultation_declined d WHERE d.consultation = c.id AND d.centre = {centre.Value})
@@ -96,7 +101,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             """,
             row => new WaitingTask(
                 WaitingTypes.Hearing, JournalJson.Read<ConsultationProfile>(row.Text("profile")).Title, row.Time("deadline"),
-                Consultation: new ConsultationId(row.Text("id"))),
+                Consultation: new ConsultationId(row.Text("id"))) { TextKind = row.Value<JointTextKind>("kind") },
             cancellation);
     }
 

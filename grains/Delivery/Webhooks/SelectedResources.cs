@@ -6,14 +6,15 @@ using NetworkBackend.Shared.Calendars;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>Says which resources a selection has now, by the queries that its feeds use.</summary>
-internal sealed class SelectedResources(Selector selector, AgendaSelector agenda, SubmittedResponses responses, TimeProvider clock) : ISingleton
+internal sealed class SelectedResources(
+    Selector selector, AgendaSelector agenda, SubmittedResponses responses, CurrentConsultations consultations, TimeProvider clock) : ISingleton
 {
     /// <summary>True if a change of this type of resource can change a list.</summary>
     public static bool Concerns(SelectedList selected, string resource) => resource switch
     {
         "update" => selected.List.Feed is not null,
         "offering" or "activity" => selected.List == PublicList.Agenda,
-        "consultation" => selected.List == PublicList.Responses,
+        "consultation" => selected.List == PublicList.Responses || selected.List == PublicList.Consultations,
         "centre" => selected.List == PublicList.Agenda || selected.Selection.IsByLocation,
         _ => false,
     };
@@ -25,6 +26,12 @@ internal sealed class SelectedResources(Selector selector, AgendaSelector agenda
         if (list == PublicList.Agenda)
         {
             return [.. (await agenda.Of(AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())), cancellation)).Resources()];
+        }
+
+        if (list == PublicList.Consultations)
+        {
+            var open = await consultations.Of(selection, after: null, cancellation);
+            return [.. open.Select(it => ("consultation", it.Consultation.Id.Value))];
         }
 
         var submitted = list == PublicList.Responses ? await responses.Of(selection, before: null, cancellation).ToListAsync(cancellation) : [];

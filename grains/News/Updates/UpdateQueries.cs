@@ -41,8 +41,9 @@ internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy
         }
 
         var submitted = await readModel.Query(
-            $"SELECT DISTINCT consultation FROM response_submission", row => new ConsultationId(row.Text("consultation")), cancellation);
-        return submitted.FirstOrDefault(it => SubmissionAnnouncement.IdFor(it) == update) is { Value: not null } consultation ? new(null, consultation) : null;
+            $"SELECT c.id AS id, c.kind AS kind FROM response_submission s JOIN consultation_row c ON c.id = s.consultation",
+            row => new Announced(null, new(row.Text("id"))) { Kind = row.Value<JointTextKind>("kind") }, cancellation);
+        return submitted.FirstOrDefault(it => SubmissionAnnouncement.IdFor(it.Consultation!.Value) == update);
     }
 
     public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation) =>

@@ -179,7 +179,8 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Centre before, Centre after) => ContactOutbox.MessageFor(before.Profile, after.Profile);
+    public string? MessageFor(Centre before, Centre after) =>
+        CentreOutbox.MessageFor(before.Profile, after.Profile) ?? CentreOutbox.MessageFor(before.Closing, after.Closing);
 
     public Centre With(Centre state, CentreEvent change) => state.With(change);
 

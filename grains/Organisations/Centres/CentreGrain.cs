@@ -16,7 +16,7 @@ namespace NetworkBackend.Centres;
 
 /// <summary>Beside the updates, because each of them asks whether its centre is closed.</summary>
 [GrainType("centre"), OnOldestSilo]
-internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, ContactOutbox outbox, TimeProvider clock)
+internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreOutbox outbox, TimeProvider clock)
     : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
     private const int MostSources = 1000;
@@ -70,7 +70,9 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Contact
             await GrainFactory.CentreQueries.ExpectsPeople(Id, cancellation),
             sources.Succeeded && sources.Value.Any(it => it.State != SourceState.Stopped),
             successor is not { } next || next == Id || (await GrainFactory.Centre(next).Get(cancellation)).Value is { Closing: null });
-        return (await Record(command, it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()), AppendExtras.None, cancellation)).Select(View);
+        var outcome = await Record(command, it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()), AppendExtras.None, cancellation);
+        await outbox.DispatchSoon(Id, Journal, cancellation);
+        return outcome.Select(View);
     }
 
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>

@@ -1,85 +1,117 @@
 using System.Collections.Immutable;
+using System.Text;
 
 namespace NetworkBackend.Shared.Texts;
 
-/// <summary>The result of rebasing an amendment on the current text.</summary>
-internal abstract record RebaseResult;
-
-/// <summary>The amendment can be accepted: the text that it replaces is unchanged, now in this range.</summary>
-internal sealed record AmendmentApplies(Replacement Replacement) : RebaseResult;
-
-/// <summary>The text already contains the amendment, in this range. Nothing is left to do.</summary>
-internal sealed record AmendmentAlreadyApplied(int From, int To) : RebaseResult;
-
-/// <summary>The amendment conflicts with an edit, and a person has to resolve the conflict.</summary>
+/// <summary>A passage that both an amendment and somebody else have changed.</summary>
 /// <param name="Wanted">The text that the amendment replaces.</param>
-/// <param name="Text">The proposed text.</param>
 /// <param name="Now">The current text in its place.</param>
-/// <param name="From">The start of the range in the current text.</param>
-/// <param name="To">The end of the range, exclusive.</param>
-internal sealed record AmendmentConflict(string Wanted, string Text, string Now, int From, int To) : RebaseResult;
+/// <param name="From">Its start in the current text.</param>
+internal sealed record AmendmentConflict(string Wanted, string Now, int From);
 
-/// <summary>Rebases an amendment, a proposed replacement in one version of a text, on later edits, so that none of them is lost.</summary>
+/// <summary>An amendment, merged with the current text.</summary>
+/// <param name="Text">The text with the changes of both. In a conflict it has the words of the amendment.</param>
+/// <param name="Conflict">The first conflict; null if there is none.</param>
+internal sealed record MergedAmendment(string Text, AmendmentConflict? Conflict);
+
+/// <summary>An amendment is the changes that it makes to one version of a text, whatever range it was sent as.</summary>
 internal static class Amendment
 {
-    /// <summary>
-    /// Applies later edits to an amendment's range. Edits beside it move the range. An edit inside, across or around it is a conflict, unless both made the
-    /// same change.
-    /// </summary>
+    /// <summary>Merges three ways.</summary>
     /// <param name="basedOn">The text that the amendment is based on.</param>
-    /// <param name="amendment">The amendment, already validated with <see cref="Replacement.Check"/>.</param>
-    /// <param name="since">
-    /// The edits between that text and the current one, version by version, as <see cref="TextEdit.Replacements"/> has them. For an accepted amendment, pass
-    /// its own replacement instead of comparing the two texts: a comparison cannot tell which of two equal adjacent words is new, so the result would depend on
-    /// the order in which amendments are accepted.
-    /// </param>
-    public static RebaseResult Carry(string basedOn, Replacement amendment, IEnumerable<ImmutableArray<Replacement>> since)
+    /// <param name="proposed">That text with the amendment.</param>
+    /// <param name="current">The current text.</param>
+    public static MergedAmendment MergeInto(string basedOn, string proposed, string current)
     {
-        Carried carried = new(amendment, false);
-        var text = basedOn;
-        foreach (var edits in since)
+        var theirs = SentenceDifference.Between(basedOn, current);
+        var mine = Remaining(basedOn, SentenceDifference.Between(basedOn, proposed), theirs);
+        StringBuilder text = new();
+        AmendmentConflict? conflict = null;
+        var offset = 0;
+        foreach (var part in Merge.Of(basedOn, mine, theirs).Parts)
         {
-            carried = carried.Over(text, edits);
-            text = Replacements.Apply(text, edits);
+            if (part.Kind == PartKind.Conflict)
+            {
+                conflict ??= new(part.Base, part.Theirs, offset);
+            }
+
+            text.Append(part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine);
+            offset += part.Theirs.Length;
         }
 
-        var (from, to, _) = carried.Change;
-        return text[from..to] == carried.Change.Text ? new AmendmentAlreadyApplied(from, to)
-            : carried.IsLost ? new AmendmentConflict(basedOn[amendment.From..amendment.To], amendment.Text, text[from..to], from, to)
-            : new AmendmentApplies(carried.Change);
+        return new(text.ToString(), conflict);
     }
 
-    /// <param name="Change">The amendment, with its range in the text so far.</param>
-    /// <param name="IsLost">True once an edit conflicted with it. The range then includes that edit.</param>
-    private readonly record struct Carried(Replacement Change, bool IsLost)
+    /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
+    public static Replacement? Between(string before, string after)
     {
-        public Carried Over(string text, ImmutableArray<Replacement> edits)
+        var changes = Difference.Between(before, after);
+        if (changes.IsEmpty)
         {
-            var change = Change;
-            ImmutableArray<Replacement> meeting = [.. edits.Where(it => it.Touches(change))];
-            ImmutableArray<Replacement> colliding = [.. meeting.Where(it => it.Collides(change))];
-            return !IsLost && IsSame(text, meeting) ? this with { Change = Covering(edits, meeting) with { Text = Done(text, meeting) } }
-                : new(Covering(edits, colliding), IsLost || !colliding.IsEmpty);
+            return null;
         }
 
-        /// <summary>True if the edits and the amendment make the same change where they meet, whichever came first.</summary>
-        private bool IsSame(string text, ImmutableArray<Replacement> meeting) =>
-            !meeting.IsEmpty && Done(text, meeting) == Done(text, [Change], Around(meeting));
+        var (from, to) = (changes[0].From, changes[^1].To);
+        return new(from, to, Replacements.Apply(before, from, to, changes));
+    }
 
-        private string Done(string text, ImmutableArray<Replacement> meeting) => Done(text, meeting, Around(meeting));
-
-        private static string Done(string text, ImmutableArray<Replacement> changes, (int From, int To) around) =>
-            Replacements.Apply(text, around.From, around.To, changes);
-
-        /// <summary>The combined range of the amendment and some edits, in the text after all edits.</summary>
-        private Replacement Covering(ImmutableArray<Replacement> edits, ImmutableArray<Replacement> some)
+    /// <summary>The amendment's changes without what a change beside them has done already.</summary>
+    private static IEnumerable<Replacement> Remaining(
+        string basedOn, ImmutableArray<Replacement> mine, ImmutableArray<Replacement> theirs)
+    {
+        var first = 0;
+        foreach (var change in mine)
         {
-            var (from, to) = Around(some);
-            var before = edits.Except(some).Where(it => it.To <= from).Sum(it => it.Shift);
-            return Change with { From = from + before, To = to + before + some.Sum(it => it.Shift) };
+            var around = WithSpaces(basedOn, change);
+            while (first < theirs.Length && theirs[first].To < around.From)
+            {
+                first++;
+            }
+
+            var neighbours = theirs.Skip(first).TakeWhile(around.Touches).ToArray();
+            if (!neighbours.Any(it => IsInsertedBy(change, it)))
+            {
+                yield return neighbours.Aggregate(change, (rest, other) => WithoutSharedSpace(basedOn, rest, other));
+            }
+        }
+    }
+
+    /// <summary>Words that are inserted before a space, or after it, stand at the same place.</summary>
+    private static Replacement WithSpaces(string text, Replacement change) => change with
+    {
+        From = text.AsSpan(..change.From).TrimEnd(' ').Length,
+        To = text.Length - text.AsSpan(change.To..).TrimStart(' ').Length,
+    };
+
+    /// <summary>True if somebody inserted the same words at the same place, as part of a longer change.</summary>
+    private static bool IsInsertedBy(Replacement change, Replacement other)
+    {
+        if (change.From != change.To || string.IsNullOrWhiteSpace(change.Text))
+        {
+            return false;
         }
 
-        private (int From, int To) Around(ImmutableArray<Replacement> some) =>
-            (some.Select(it => it.From).Append(Change.From).Min(), some.Select(it => it.To).Append(Change.To).Max());
+        var words = $" {change.Text.Trim()} ";
+        var written = $" {other.Text.Trim()} ";
+        return (other.To <= change.From && written.EndsWith(words, StringComparison.Ordinal))
+            || (other.From >= change.From && written.StartsWith(words, StringComparison.Ordinal));
+    }
+
+    /// <summary>Two deletions side by side can both include the space between them, which is no conflict.</summary>
+    private static Replacement WithoutSharedSpace(string basedOn, Replacement change, Replacement other)
+    {
+        var from = Math.Max(change.From, other.From);
+        var to = Math.Min(change.To, other.To);
+        if (change.Text.Length > 0 || other.Text.Length > 0 || from >= to || !basedOn.AsSpan(from..to).IsWhiteSpace())
+        {
+            return change;
+        }
+
+        if (other.From < change.From)
+        {
+            return change with { From = to };
+        }
+
+        return other.To > change.To ? change with { To = from } : change;
     }
 }

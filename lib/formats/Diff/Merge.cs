@@ -21,12 +21,16 @@ internal sealed record MergePart(PartKind Kind, string Base, string Mine, string
 internal sealed record Merge(ImmutableArray<MergePart> Parts)
 {
     /// <summary>Compares the edit and the current text with their common base.</summary>
-    public static Merge Of(string basedOn, string mine, string theirs)
+    public static Merge Of(string basedOn, string mine, string theirs) =>
+        Of(basedOn, Difference.Between(basedOn, mine), Difference.Between(basedOn, theirs));
+
+    /// <summary>The same, given the changes of each side.</summary>
+    public static Merge Of(string basedOn, IEnumerable<Replacement> mine, IEnumerable<Replacement> theirs)
     {
         Side[] changes =
         [
-            .. Difference.Between(basedOn, mine).Select(it => new Side(true, it))
-                .Concat(Difference.Between(basedOn, theirs).Select(it => new Side(false, it)))
+            .. mine.Select(it => new Side(true, it))
+                .Concat(theirs.Select(it => new Side(false, it)))
                 .OrderBy(it => it.Change.From).ThenBy(it => it.Change.To),
         ];
         var parts = ImmutableArray.CreateBuilder<MergePart>();

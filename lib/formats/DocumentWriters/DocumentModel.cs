@@ -13,7 +13,7 @@ internal sealed record DocumentModel(
     private const int DeepestListed = 3;
 
     /// <summary>The headings in the table of contents; empty for a document without one.</summary>
-    public ImmutableArray<Heading> Contents { get; } = [.. Blocks.SelectMany(Headings).Where(it => it.Level <= DeepestListed)];
+    public ImmutableArray<Heading> Contents { get; init; } = [.. Blocks.SelectMany(Headings).Where(it => it.Level <= DeepestListed)];
 
     /// <summary>All headings, in order.</summary>
     public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(Headings);

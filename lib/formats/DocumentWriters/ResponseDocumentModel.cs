@@ -14,6 +14,23 @@ internal static class ResponseDocumentModel
             [.. response.Sections.SelectMany(Section), .. new Positions(wording).Of(response.Verdicts)]);
     }
 
+    /// <summary>Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.</summary>
+    public static DocumentModel OfOralHearing(ExportedResponse notes, DateTimeOffset? heldAt, IReadOnlyList<string> speakers)
+    {
+        Wording wording = new(notes.Language);
+        (string, string)[] facts =
+        [
+            (wording.To, notes.Issuer),
+            (wording.Reference, notes.Reference),
+            (wording.HeldAt, heldAt is { } time ? wording.Moment(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""),
+            (wording.Speakers, wording.Enumerate(speakers)),
+            (wording.Contact, notes.Sender.Contact),
+            (wording.Telephone, notes.Sender.Telephone),
+            (wording.Email, notes.Sender.Email),
+        ];
+        return DocumentModel.Of(wording, notes.Title, notes.Lead, notes.Day.At, facts, Of(notes).Blocks) with { Contents = [] };
+    }
+
     private static IEnumerable<(string Name, string Value)> Facts(ExportedResponse response, Wording wording) =>
     [
         (wording.Sender, response.Lead),

@@ -40,6 +40,13 @@ internal sealed partial class Wording(string language)
     public string Dissents => _say["Tar dissens", "Tek dissens", "Dissents"];
     public string Abstains => _say["Avstår", "Abstains"];
     public string NoComment => _say["Ingen merknader", "No comment"];
+    public string HeldAt => _say["Tid", "Time"];
+    public string Speakers => _say["Har ordet", "Speaking"];
+    public string OpEdFor => _say["Kronikk til", "Op-ed for"];
+    public string OpEdIn => _say["Kronikk i", "Op-ed in"];
+    public string By => _say["Av", "By"];
+    public string Characters => _say["Tegn med mellomrom", "Teikn med mellomrom", "Characters with spaces"];
+    public string Opening => _say["innledningen", "innleiinga", "the opening"];
     public string Page => _say["Side", "Page"];
 
     /// <summary>The word between the page number and the number of pages.</summary>
@@ -55,6 +62,16 @@ internal sealed partial class Wording(string language)
         var subject = Consultation().Replace(consultation.Trim(), "");
         return _say[$"Høringssvar: {subject}", $"Høyringssvar: {subject}", $"Consultation response: {subject}"];
     }
+
+    public string NotesFor(string hearing)
+    {
+        var subject = Consultation().Replace(hearing.Trim(), "");
+        return _say[$"Notat til muntlig høring: {subject}", $"Notat til munnleg høyring: {subject}", $"Notes for the oral hearing: {subject}"];
+    }
+
+    public string Quoted(string title) => _say[$"«{title}»", $"‘{title}’"];
+
+    public string Excepting(string name, string what) => _say[$"{name} (med unntak for {what})", $"{name} (except {what})"];
 
     [GeneratedRegex(@"^(?:høring|høyring|consultation)\s*[–—:-]\s*(?=\S)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Consultation();

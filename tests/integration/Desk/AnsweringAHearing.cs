@@ -277,7 +277,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Opp"); // the first button is that of the second section
         await lead.Press("Slett", ("del", "4"));
         Assert.Contains("Hent tilbake", lead.Text, StringComparison.Ordinal);
-        Assert.Contains("kommer ikke med i brevet: «Uten innhold»", lead.Text, StringComparison.Ordinal);
+        Assert.Contains("kommer ikke med: «Uten innhold»", lead.Text, StringComparison.Ordinal);
 
         await lead.Press("Lagre", ("lases", "2099-02-28"));
         Assert.Contains("Datoene må komme i rekkefølge", lead.Page.Body!.TextContent, StringComparison.Ordinal);

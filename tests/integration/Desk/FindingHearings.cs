@@ -24,6 +24,7 @@ public sealed class AnnouncedHearings : RunningGateway
             """));
         Government.Answers("/eksport/horinger", "200 OK\nContent-Type: application/json", """
             { "horinger_liste": [{ "id": 1, "anmodningsfrist_dato_tid": "/Date(4075000000000+0100)/", "innspillsfrist": "/Date(4076000000000+0100)/",
+              "horingstidspunkt_liste": [{ "tidspunkt": "/Date(4076211600000+0100)/" }],
               "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{ "sak_korttittel": "Statsbudsjettet 2099" }] }] }
             """u8.ToArray());
         Government.Answers("/tvang", "200 OK\nContent-Type: text/html", Encoding.UTF8.GetBytes($"<p>Høringsfrist: {deadline}</p>"));
@@ -62,6 +63,8 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.DoesNotContain("tvang i barnevernet", person.Text, StringComparison.Ordinal);
         await person.Follow("Statsbudsjettet 2099");
         Assert.Contains("fristen her er for å be om å få delta", person.Text, StringComparison.Ordinal);
+        await person.Press("Begynn å skrive");
+        Assert.Matches($"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si", person.Text);
         await person.Open($"/desk/{centre}");
         await person.Follow("Høring – ettervern etter rusbehandling");
         Assert.Contains("Helse- og omsorgsdepartementet · Frist", person.Text, StringComparison.Ordinal);

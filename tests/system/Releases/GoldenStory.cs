@@ -43,6 +43,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Offerings();
         await Recommendations();
         await TakenConsultation();
+        await ChangedParties();
         await RequestedData();
     }
 

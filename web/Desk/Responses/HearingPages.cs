@@ -6,9 +6,11 @@ using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Selections;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 
@@ -17,25 +19,42 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The model of the list of consultations.</summary>
 /// <param name="Own">Those that the organisation added or responds to.</param>
 /// <param name="Others">Other open consultations.</param>
-public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own, ImmutableArray<ConsultationView> Others);
+public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own, ImmutableArray<ConsultationView> Others)
+{
+    /// <summary>The query that passes on the network from whose page somebody came.</summary>
+    public string NetworkQuery { get; init; } = "";
+}
 
 /// <summary>The model of a consultation's edit form.</summary>
 /// <param name="Hearing">The stored consultation; null for a new one.</param>
 /// <param name="Form">Its form.</param>
 /// <param name="Same">Registered consultations that may be the same one.</param>
 public sealed record ConsultationFormModel(
-    ConsultationView? Hearing, Form<ConsultationProfile> Form, ImmutableArray<ConsultationView> Same) : IFormModel<ConsultationProfile>;
+    ConsultationView? Hearing, Form<ConsultationProfile> Form, ImmutableArray<ConsultationView> Same) : IFormModel<ConsultationProfile>
+{
+    public JointTextKind Kind { get; init; }
+
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+}
 
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
 internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Site.Words.Responses) { Help = words => words.HelpWithResponses, IsFor = _ => true };
+    public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Site.Words.Responses)
+    {
+        Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
+        IsFor = _ => true,
+    };
 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hearingsPage", "GET", "/desk/{organisation}/svar", Role.Reader, List),
         new("newHearingPage", "GET", "/desk/{organisation}/svar/ny", Role.Editor, Show),
         new("addHearing", "POST", "/desk/{organisation}/svar/ny", Role.Editor, Save) { Buttons = ["ny"] },
+        new("newOpEdPage", "GET", "/desk/{organisation}/svar/ny-kronikk", Role.Editor, Show),
+        new("addOpEd", "POST", "/desk/{organisation}/svar/ny-kronikk", Role.Editor, Save),
+        new("newOralHearingPage", "GET", "/desk/{organisation}/svar/ny-muntlig", Role.Editor, Show),
+        new("addOralHearing", "POST", "/desk/{organisation}/svar/ny-muntlig", Role.Editor, Save) { Buttons = ["ny"] },
         new("correctingPage", "GET", "/desk/{organisation}/svar/{id}/rett", Role.Editor, Show),
         new("correctHearing", "POST", "/desk/{organisation}/svar/{id}/rett", Role.Editor, Save),
     ];
@@ -43,6 +62,13 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     private DeskHandler Show => renderer.Shows<ConsultationFormPage, ConsultationFormModel>(Load);
 
     private DeskHandler Save => editor.Saves<ConsultationFormPage, ConsultationFormModel>(Load, Write);
+
+    public static string PathOfNew(JointTextKind kind) => kind switch
+    {
+        JointTextKind.OpEd => "/ny-kronikk",
+        JointTextKind.OralHearing => "/ny-muntlig",
+        _ => "/ny",
+    };
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
@@ -57,31 +83,28 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             [.. active.Where(hearing => hearing.State != ConsultationState.Closed).OrderBy(hearing => hearing.Deadline),
                 .. active.Where(hearing => hearing.State == ConsultationState.Closed)],
             [.. open.Concat(found).Where(hearing => own.All(other => other.Id != hearing.Id)).OrderBy(hearing => hearing.Deadline)]);
-        return await renderer.Desk<ConsultationsPage>(it.At, all);
+        return await renderer.Desk<ConsultationsPage>(it.At, all with { NetworkQuery = NetworkChoice.QueryOf(it) });
     }
 
     private async Task<ConsultationFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
         var hearing = request.Id<ConsultationId>() is { } id ? (await grains.Consultation(id).Get(request.By, cancellation)).Value : null;
-        var (profile, words) = (hearing?.Profile ?? new("", "", Reference: null, Documents: [], Questions: []), request.At.Words);
-        var form = new Form<ConsultationProfile>(profile) { Version = hearing?.Revision ?? 0, Stream = ("consultation", $"{hearing?.Id}") }
-            .Text(ConsultationProfileFields.Title, words.WhatIsItAbout, "tittel")
-            .Text(ConsultationProfileFields.Issuer, words.WhoAsks, "fra")
-            .Add(Field.Date(request.At.Site.Words.Deadline, "frist", hearing?.Deadline) with { IsRequired = true })
-            .Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
-            .Add(Field.For(ConsultationDocumentFields.Url, words.HearingAddress, "adresse", profile.Documents.FirstOrDefault()?.Url),
-                (it, typed) => it with { Documents = [.. DocumentsIn(typed), .. it.Documents.Skip(1)] })
-            .Text(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
-        return hearing is null && request.Values.ContainsKey("id") ? null : new(hearing, form, Same: []);
+        var kind = hearing?.Profile.Kind ?? Enum.GetValues<JointTextKind>()
+            .FirstOrDefault(it => request.Path.TrimEnd('/').EndsWith(PathOfNew(it), StringComparison.OrdinalIgnoreCase));
+        var networks = await LabelFields.Choice(request, hearing?.Profile, cancellation);
+        var form = ConsultationForm.Of(request.At, hearing, kind, networks);
+        return hearing is null && request.Values.ContainsKey("id") ? null : new(hearing, form, Same: []) { Kind = kind, Networks = networks };
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>
     private async Task<Outcome<DeskResponse>> Write(Edit edit, ConsultationFormModel model, CancellationToken cancellation)
     {
         var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
-        if (DeadlineIn(request, model.Hearing?.Deadline) is not { } deadline)
+        var isOral = model.Kind == JointTextKind.OralHearing;
+        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
+        if ((DeadlineIn(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : null)) is not { } deadline)
         {
-            return DeskWords.Unreadable(request.At.Words.GiveDate);
+            return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
         }
 
         if (model.Hearing is null && request.Button != "ny"
@@ -93,9 +116,15 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
         var consultation = grains.Consultation(model.Hearing?.Id ?? request.Made<ConsultationId>("con"));
         var reference = profile.Reference == model.Hearing?.Profile.Reference ? null : profile.Reference ?? "";
-        ConsultationChange change = new(profile.Title, profile.Issuer, reference, deadline, profile.Documents, profile.Questions, null);
+        ConsultationChange change = new(profile.Title, profile.Issuer, reference, deadline, profile.Documents, profile.Questions, null)
+        {
+            HeldAt = heldAt,
+            Network = profile.Network,
+            RemovesNetwork = profile.Network is null,
+            Topics = profile.Topics,
+        };
         var saved = model.Hearing is not null ? await consultation.Change(request.Command(), edit.Expected, change, cancellation)
-            : await consultation.Discover(request.Command(), new(request.Organisation, profile, deadline, PlanRule.Usual), cancellation);
+            : await consultation.Discover(request.Command(), new(request.Organisation, profile, deadline, PlanRule.Usual) { HeldAt = heldAt }, cancellation);
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/svar/{it.Id}", "lagret"));
     }
 
@@ -105,10 +134,11 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         : known is { } same && NorwegianDates.Local(same).Date == day ? new Moment(same, null)
         : new Moment(null, day.AddHours(23).AddMinutes(59));
 
-    private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest it) =>
-        it.Address("adresse") is { } address ? [new(it.At.Words.TheHearing, address)] : [];
-
-    private Task<ImmutableArray<ConsultationView>> All(DeskRequest it, ConsultationState? state, OrganisationId? centre, CancellationToken cancellation) =>
-        AllPages.Read<ConsultationView>(
-        (last, limit) => grains.ConsultationQueries.List(it.By, state, centre, last is null ? null : new(last.Deadline, last.Id), limit, cancellation));
+    /// <summary>A centre's own list has every kind.</summary>
+    private Task<ImmutableArray<ConsultationView>> All(DeskRequest it, ConsultationState? state, OrganisationId? centre, CancellationToken cancellation)
+    {
+        var selection = centre is { } own ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds } : Selection.All;
+        return AllPages.Read<ConsultationView>((last, limit) =>
+            grains.ConsultationQueries.Select(it.By, state, selection, last is null ? null : new(last.Deadline, last.Id), limit, cancellation));
+    }
 }

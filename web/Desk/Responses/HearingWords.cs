@@ -41,7 +41,12 @@ internal static class HearingWords
             "Vil de vere med på eit svar? Eitt av desse sentera kan byrje:",
             "Would you like to join a response? One of these centres can start it:"];
         public string ChangeDates => words["Endre datoene", "Endre datoane", "Change the dates"];
+        public string NetworkOfText => words[
+            "Hvilket nettverk skriver dere for?", "Kva nettverk skriv de for?", "Which network are you writing for?"];
+        public string TextOfNoNetwork => words["Ikke noe nettverk", "Ikkje noko nettverk", "No network"];
+        public string WriteJointText => words["Høring eller kronikk", "Høyring eller kronikk", "Consultation or op-ed"];
         public string OurHearings => words["Våre høringer", "Våre høyringar", "Our consultations"];
+        public string OurOpEds => words["Våre kronikker", "Våre kronikkar", "Our op-eds"];
         public string OtherHearings => words["Andre åpne høringer", "Andre opne høyringar", "Other open consultations"];
     }
 }

@@ -8,6 +8,11 @@ internal sealed class ResponseMessages : IDeskMessages
 {
     public ImmutableArray<DeskMessage> Tasks =>
     [
+        new(
+            "response.parties_changed",
+            "Se hvem som er med nå",
+            "Sjå kven som er med no",
+            "See who takes part now"),
         new("response.signature", "Signer høringssvaret", "Signer høyringssvaret", "Sign the joint response"),
         new(
             "response.section",
@@ -53,6 +58,11 @@ internal sealed class ResponseMessages : IDeskMessages
 
     public ImmutableArray<DeskMessage> Done =>
     [
+        new(
+            "ute-av-teksten",
+            "Dere har trukket dere. De andre får beskjed.",
+            "De har trekt dykk. Dei andre får beskjed.",
+            "You have left. The others will be told."),
         new("svart", "Svaret er gitt.", "Svaret er gitt.", "Your answer is recorded."),
         new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "The section is moved."),
         new(
@@ -69,6 +79,21 @@ internal sealed class ResponseMessages : IDeskMessages
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
+        new(
+            "response.not_a_party",
+            "De er ikke med lenger. Velg noen andre.",
+            "Dei er ikkje med lenger. Vel nokon andre.",
+            "They no longer take part. Choose someone else."),
+        new(
+            "response.lead_cannot_leave",
+            "Dere leder arbeidet. Gi fra dere ledelsen først.",
+            "De leier arbeidet. Gi frå dykk leiinga først.",
+            "You lead the work. Hand over the lead first."),
+        new(
+            "consultation.not_your_network",
+            "Dere er ikke med i dette nettverket, eller det er avsluttet.",
+            "De er ikkje med i dette nettverket, eller det er avslutta.",
+            "You are not in this network, or it has ended."),
         new("consultation.deadline_past", "Fristen har gått ut.", "Fristen har gått ut.", "The deadline has passed."),
         new(
             "consultation.plan_out_of_order",
@@ -227,9 +252,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "The lead centre does this."),
         new(
             "amendment.collides",
-            "Noen har endret dette stedet siden. Avvis forslaget, og skriv det inn selv.",
-            "Nokon har endra denne staden sidan. Avvis forslaget, og skriv det inn sjølv.",
-            "Someone has changed this passage since. Reject the suggestion, and write it in yourself."),
+            "Noen har endret dette stedet siden. Avvis forslaget, eller vent til det blir foreslått på nytt.",
+            "Nokon har endra denne staden sidan. Avvis forslaget, eller vent til det blir føreslått på nytt.",
+            "Someone has changed this passage since. Reject the suggestion, or wait until it is suggested again."),
         new(
             "amendment.decided",
             "Noen har allerede svart på forslaget.",

@@ -8,6 +8,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
@@ -32,6 +33,12 @@ public sealed record ManageResponseModel(
     /// <summary>The centres that can begin a response: those that coordinate the national network. Empty if there is one already.</summary>
     public ImmutableArray<OrganisationId> Coordinators { get; init; } = [];
 
+    /// <summary>The networks that a response can begin with.</summary>
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+
+    /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
+    public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
+
     /// <summary>The suggested contact person for the letter: the caller, at the centre's telephone number and e-mail address.</summary>
     public ResponseContact? Contact { get; init; }
 }
@@ -50,7 +57,9 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
         new("beginResponse", "POST", "/desk/{organisation}/svar/{id}/start", Role.Editor, Start),
         new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
-            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp"] },
+            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp", "lukk"] },
+        new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
+            { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave] },
         new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
         new("confirmFinding", "POST", "/desk/{organisation}/svar/{id}/funn/{finding}", Role.Editor, ConfirmFinding),
         new("submitResponse", "POST", "/desk/{organisation}/svar/{id}/send", Role.Editor, Submit),
@@ -79,6 +88,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             response is { State: ResponseState.Drafting or ResponseState.Frozen } ? waiting?.Unanswered ?? [] : [])
         {
             Contact = response is { State: ResponseState.Ready } && response.Lead == it.Organisation ? await Contact(it, cancellation) : null,
+            Networks = response is null ? await LabelFields.Choice(it, hearing.Profile, cancellation) : NetworkChoice.None,
+            PartyChanges = waiting?.PartyChanges ?? [],
             Coordinators = response is null && hearing.Response is null ? await Coordinators(it, cancellation) : [],
         });
     }
@@ -122,6 +133,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             : await Show(it.With(arranged.Refusal), cancellation);
     }
 
+    private async Task<DeskResponse> ChangeParties(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    {
+        var refusal = await PartyCommands.Send(request, grains.Consultation(id), cancellation);
+        return refusal is null && request.Button == PartyCommands.Leave
+            ? DeskResponse.To($"{request.At.Home}/svar", "ute-av-teksten")
+            : await After(request, id, refusal, cancellation);
+    }
+
     /// <summary>Changes the days of the plan. They are counted back from the deadline, so that they move with it.</summary>
     private Task<DeskResponse> ChangePlan(DeskRequest it, CancellationToken cancellation) => Step(it, async consultation =>
     {
@@ -131,7 +150,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             return found.Refusal;
         }
 
-        var deadline = DateOnly.FromDateTime(NorwegianDates.Local(hearing.Deadline));
+        var deadline = DateOnly.FromDateTime(NorwegianDates.Local(hearing.ReadyBy));
         var rule = new PlanRule(Days("lases", hearing.Rule.DraftFreezeDays), Days("endringer", hearing.Rule.CommentStopDays),
             Days("signering", hearing.Rule.SignOffStopDays), hearing.Rule.ReminderDays);
         return (await consultation.Change(it.Command(), null, new(null, null, null, null, null, null, rule), cancellation)).Refusal;
@@ -149,11 +168,20 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
                 id => it.Form["med"].Contains(id.Value) && id != it.Organisation).OrderBy(id => id.Value, StringComparer.Ordinal)];
         var atLeast = it.Text("minst") switch { "alle" => centres.Length, "en" => 1, _ => (centres.Length + 1) / 2 };
         Quorum quorum = new(atLeast, [], it.Text("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners);
-        var questions = (await consultation.Get(it.By, cancellation)).Value?.Profile.Questions ?? [];
+        var found = await consultation.Get(it.By, cancellation);
+        if (found.Value?.Profile is not { } profile)
+        {
+            return found.Refusal;
+        }
+
         var language = it.Text("sprak") is "nn" or "en" ? it.Text("sprak") : "nb";
-        ImmutableArray<SectionText> sections = questions.IsEmpty ? [new(DeskWords.In(language).FirstSection, "", null)]
-            : [.. questions.Select(question => new SectionText(question, "", null))];
-        NewResponse response = new(it.Organisation, centres, language, quorum, false, sections) { OpensConsultation = true };
+        var titles = profile.Questions.IsEmpty ? DeskWords.In(language).For(profile.Kind).FirstSections : profile.Questions;
+        ImmutableArray<SectionText> sections = [.. titles.Select(title => new SectionText(title, "", null))];
+        NewResponse response = new(it.Organisation, centres, language, quorum, false, sections)
+        {
+            OpensConsultation = true,
+            Change = LabelFields.ChangeIn(it, await LabelFields.Choice(it, profile, cancellation), centres.Remove(it.Organisation)),
+        };
         return (await consultation.BeginResponse(it.Command(), response, cancellation)).Refusal;
     }, cancellation);
 
@@ -182,6 +210,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
     {
         "ikke" => (await consultation.Decline(it.Command(), it.Organisation, cancellation)).Refusal,
         "likevel" => (await consultation.Reconsider(it.Command(), it.Organisation, cancellation)).Refusal,
+        "lukk" => (await consultation.Close(it.Command(), cancellation)).Refusal,
         "nok" => (await consultation.EndSigning(it.Command(), cancellation)).Refusal,
         "apne" => (await consultation.Reopen(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         "gi-opp" => (await consultation.Abandon(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
@@ -223,14 +252,29 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             ? DeskResponse.To(string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/svar/{it.Values["id"]}/del/{section}"), "lagret") : shown;
     }
 
-    private Task<DeskResponse> Submit(DeskRequest it, CancellationToken cancellation) =>
-        it.HasImpossibleEmail("epost") ? Show(it.With(it.At.Words.WriteWholeAddress), cancellation) : Step(it, async consultation => (
-            await consultation.Submit(it.Command(), new(
-                ResponseFormat.Docx, it.Line("kanal"), null, null, null, null,
-                new(it.LineOrNull("kontakt"), it.LineOrNull("telefon"), it.Email("epost")))
-            {
-                IsUnsent = true,
-            }, cancellation)).Refusal, cancellation);
+    /// <summary>Only a written response has yet to be sent. The other kinds go through their newspaper or hearing.</summary>
+    private Task<DeskResponse> Submit(DeskRequest request, CancellationToken cancellation) => Step(request, async consultation =>
+    {
+        if (request.HasImpossibleEmail("epost"))
+        {
+            return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
+        }
+
+        var found = await consultation.Get(request.By, cancellation);
+        if (found.Value?.Profile is not { } profile)
+        {
+            return found.Refusal;
+        }
+
+        var isLetter = profile.Kind == JointTextKind.Response;
+        var channel = isLetter ? request.Line("kanal") : profile.Issuer;
+        ResponseContact contact = new(request.LineOrNull("kontakt"), request.LineOrNull("telefon"), request.Email("epost"));
+        NewSubmission submission = new(ResponseFormat.Docx, channel, Receipt: null, Reference: null, request.Address("adresse"), At: null, contact)
+        {
+            IsUnsent = isLetter,
+        };
+        return (await consultation.Submit(request.Command(), submission, cancellation)).Refusal;
+    }, cancellation);
 
     /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
     private Task<DeskResponse> KeepReceipt(DeskRequest it, CancellationToken cancellation) => Step(it, async consultation =>

@@ -9,9 +9,21 @@ internal static class ResponseWords
     extension(DeskWords words)
     {
         public string UsualRules(string language) => words[
-            $"Dere skriver på {language}, og minst halvparten skal signere; blir det færre, går svaret fra dem som har signert.",
-            $"De skriv på {language}, og minst halvparten skal signere; blir det færre, går svaret frå dei som har signert.",
-            $"You write in {language}, and at least half should sign. If fewer do, the response is from those who have signed."];
+            $"Dere skriver på {language}, og minst halvparten skal signere; blir det færre, går teksten fra dem som har signert.",
+            $"De skriv på {language}, og minst halvparten skal signere; blir det færre, går teksten frå dei som har signert.",
+            $"You write in {language}, and at least half should sign. If fewer do, the text is from those who have signed."];
+        public KindWords For(JointTextKind kind) => new(words, kind);
+        public string WhenIsHearing => words["Når er høringen?", "Når er høyringa?", "When is the hearing?"];
+        public string GiveTimeOrDeadline => words[
+            "Skriv når høringen er, eller fristen for å be om å delta.",
+            "Skriv når høyringa er, eller fristen for å be om å delta.",
+            "Enter when the hearing is, or the deadline for asking to take part."];
+        public string CharactersWithSpaces => words["tegn med mellomrom", "teikn med mellomrom", "characters with spaces"];
+        public string ResumeWork => words["Ta opp arbeidet igjen", "Ta opp att arbeidet", "Resume the work"];
+        public string OnlyPartiesSee => words[
+            "Bare de som er med, ser kronikken før den står på trykk. Den nevner bare dem som signerer.",
+            "Berre dei som er med, ser kronikken før han står på trykk. Han nemner berre dei som signerer.",
+            "Only those who take part see the op-ed before it is printed. It names only those who sign."];
         public string TheseTakePart => words["Disse er med", "Desse er med", "These take part"];
         public string WhoSigned => words["Hvem har signert", "Kven har signert", "Who has signed"];
         public string TheHearing => words["Høringen", "Høyringa", "The consultation"];
@@ -77,7 +89,7 @@ internal static class ResponseWords
         public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "End the signing"];
         public string IsEmpty => words["tom", "tom", "empty"];
         public string EmptyAreLeftOut(string titles) =>
-            $"{words["Disse delene er tomme og kommer ikke med i brevet:", "Desse delane er tomme og kjem ikkje med i brevet:", "These sections are empty and will be left out of the letter:"]} {titles}";
+            $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
         public string OthersWaitForAnswer(string titles) => words[
             $"Noen venter på svar i {titles}. Svar først: det går ikke når signeringen har begynt.",
             $"Nokon ventar på svar i {titles}. Svar først: det går ikkje når signeringa har byrja.",
@@ -107,9 +119,9 @@ internal static class ResponseWords
         public string PersonalData => words[
             "Kan dette være personopplysninger?", "Kan dette vere personopplysningar?", "Could this be personal data?"];
         public string PersonalDataLead => words[
-            "Svaret blir offentlig. Se på hver av disse. Rett teksten, eller si at det kan stå.",
-            "Svaret blir offentleg. Sjå på kvar av desse. Rett teksten, eller sei at det kan stå.",
-            "The response becomes public. Look at each of these. Correct the text, or say that it can stay."];
+            "Teksten blir offentlig. Se på hver av disse. Rett teksten, eller si at det kan stå.",
+            "Teksten blir offentleg. Sjå på kvar av desse. Rett teksten, eller sei at det kan stå.",
+            "The text becomes public. Look at each of these. Correct the text, or say that it can stay."];
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "This can stay"];
         public string HasAnswered => words["har svart", "har svart", "has answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "has not answered"];
@@ -185,7 +197,7 @@ internal static class ResponseWords
         public string HowFar(ConsultationView hearing) =>
             hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } it }
                 ? $"{signatures} {words["av", "av", "of"]} {it.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (hearing.Response == ResponseState.Signing ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
+                    + (hearing is { Response: ResponseState.Signing, Profile.Kind: not JointTextKind.OpEd } ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
                 : "";
     }
 }

@@ -20,7 +20,7 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <param name="Number">The section's number.</param>
 /// <param name="Section">The stored section; null for a new one.</param>
 /// <param name="Comments">The comments, oldest first.</param>
-/// <param name="Amendments">Open amendments.</param>
+/// <param name="Amendments">Open amendments, and the organisation's own rejected ones.</param>
 public sealed record SectionModel(
     ConsultationView Hearing, ResponseView Response, int Number, SectionView? Section, ImmutableArray<CommentView> Comments,
     ImmutableArray<AmendmentShown> Amendments) : IFormModel<SectionText>
@@ -79,7 +79,7 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
         new("comment", "POST", "/desk/{organisation}/svar/{id}/del/{del}/kommentar", Role.Editor, With<SectionModel>(Find, Comment))
             { Buttons = ["ferdig"] },
         new("decideAmendment", "POST", "/desk/{organisation}/svar/{id}/endring/{endring}", Role.Editor, Decide)
-            { Buttons = ["godta", "avvis"] },
+            { Buttons = ["godta", "avvis", "pa-nytt"] },
     ];
 
     private Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation) => (request.Button switch
@@ -128,7 +128,7 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
             : DeskResponse.To($"{it.At.Home}/svar/{shown.Hearing.Id}/del/{shown.Number}#kommentarer") with { HasSaved = true };
     }
 
-    /// <summary>Accepts or rejects an amendment.</summary>
+    /// <summary>Accepts, rejects or renews an amendment.</summary>
     private async Task<DeskResponse> Decide(DeskRequest it, CancellationToken cancellation)
     {
         if (it.Id<ConsultationId>() is not { } id || it.NumberInPath("endring") is not { } amendment)
@@ -140,12 +140,13 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
         var decided = it.Button switch
         {
             "godta" => await consultation.AcceptAmendment(it.Command(), amendment, cancellation),
+            "pa-nytt" => await consultation.RenewAmendment(it.Command(), amendment, it.Number("lest") ?? 0, cancellation),
             "avvis" => await consultation.RejectAmendment(it.Command(), amendment, it.Line("grunn", CommandTextLimits.ResponseReason), cancellation),
             _ => it.At.Words.UnknownButton,
         };
         var section = it.Number("del") ?? 1;
         var there = string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/svar/{id}/del/{section}");
-        return decided.Succeeded ? DeskResponse.To(there, "lagret")
+        return decided.Succeeded ? DeskResponse.To(there, it.Button == "pa-nytt" ? "foreslatt" : "lagret")
             : await Find(it, id, section, cancellation) is { } shown ? await Page(it.At.With(decided.Refusal), shown) : DeskResponse.To(there);
     }
 
@@ -185,8 +186,10 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
 
         var comments = await consultation.Comments(it.By, number, 0, Most, cancellation);
         var open = await consultation.Amendments(it.By, AmendmentState.Open, 0, Most, cancellation);
+        var rejected = await AllPages.Read<AmendmentView>(async (last, limit) =>
+            (await consultation.Amendments(it.By, AmendmentState.Rejected, last?.Id ?? 0, limit, cancellation)).OrEmpty());
         var amendments = await Task.WhenAll(
-            (open.Value.IsDefault ? [] : open.Value).Where(amendment => amendment.Section == number).Select(
+            open.OrEmpty().Concat(rejected.Where(own => own.Organisation == it.Organisation)).Where(amendment => amendment.Section == number).Select(
                 async amendment => (await consultation.Amendment(it.By, amendment.Id, cancellation)).Value));
         var writing = it.At.MayEdit && response.Value.State == ResponseState.Drafting
             ? await grains.SectionWriters(id, number).Come(it.Organisation, it.By.Key, cancellation) : [];
@@ -194,8 +197,7 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
         var findings = response.Value.OpenFindings > 0 ? (await consultation.Findings(it.By, false, 0, Most, cancellation)).Value : [];
         return new SectionModel(
             hearing.Value, response.Value, number, section, comments.Value.IsDefault ? [] : comments.Value,
-            [.. await Task.WhenAll(amendments.OfType<AmendmentShown>().Select(
-                async one => one with { Runs = await grains.VersionQueries.AsRead(one.Runs, cancellation) }))])
+            [.. await Task.WhenAll(amendments.OfType<AmendmentShown>().Select(one => AsRead(one, cancellation)))])
         {
             WritingNow = writing,
             Replaced = waiting?.Replaced.FirstOrDefault(one => one.Section == number),
@@ -203,6 +205,12 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
                 : [.. findings.Where(finding => finding.Section == number && finding.Part is { IsTitle: false }).OrderBy(finding => finding.Part!.From)],
         }.WithForm(it.At);
     }
+
+    private async Task<AmendmentShown> AsRead(AmendmentShown amendment, CancellationToken cancellation) => amendment with
+    {
+        Runs = await grains.VersionQueries.AsRead(amendment.Runs, cancellation),
+        IfRenewed = amendment.IfRenewed.IsEmpty ? [] : await grains.VersionQueries.AsRead(amendment.IfRenewed, cancellation),
+    };
 
     private async Task<DeskResponse> Page(DeskContext at, SectionModel shown) => await renderer.Desk<SectionPage>(at, shown);
 }

@@ -26,6 +26,16 @@ internal static class SectionWords
             "Noen har endret dette stedet siden. Nå står det:",
             "Nokon har endra denne staden sidan. No står det:",
             "Someone has changed this passage since. It now says:"];
+        public string RenewSuggestion => words["Foreslå på nytt", "Føreslå på nytt", "Suggest it again"];
+        public string OnTheNewText => words[
+            "Slik blir forslaget deres i den nye teksten:",
+            "Slik blir forslaget dykkar i den nye teksten:",
+            "This is your suggestion in the new text:"];
+        public string RejectedSuggestion => words["Avvist forslag", "Avvist forslag", "Rejected suggestion"];
+        public string AuthorCanRenew => words[
+            "De som foreslo det, kan foreslå det på nytt i den nye teksten.",
+            "Dei som føreslo det, kan føreslå det på nytt i den nye teksten.",
+            "Those who suggested it can suggest it again in the new text."];
         public string Accept => words["Godta", "Godta", "Accept"];
         public string Reject => words["Avvis", "Avvis", "Reject"];
         public string Write => words["Skriv", "Skriv", "Write"];

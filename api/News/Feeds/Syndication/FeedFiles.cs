@@ -58,6 +58,7 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
         { Feed: not null } => news.Read(request, at, cancellation),
         var list when list == PublicList.Agenda => lists.Agenda(request, at, cancellation),
         var list when list == PublicList.Responses => lists.Responses(request, at, cancellation),
+        var list when list == PublicList.Consultations => lists.Consultations(request, at, cancellation),
         var list => throw new InvalidOperationException($"no query for the list {list.Name}"),
     };
 

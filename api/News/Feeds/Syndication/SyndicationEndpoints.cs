@@ -51,6 +51,8 @@ internal sealed class SyndicationEndpoints : IEndpoints
         feeds.MapMethods("/activities.rss", Endpoints.Read, GetActivities).Is(FeedOperations.GetActivityFeed).AnswersFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
         feeds.MapMethods("/activities.{format}", Endpoints.Read, GetAgenda).Is(SelectionOperations.GetAgendaFeed).AnswersFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/consultations.{format}", Endpoints.Read, GetConsultations)
+            .Is(SelectionOperations.GetConsultationFeed).AnswersFile(mediaTypes).WithOrder(-1);
         feeds.MapMethods("/responses.{format}", Endpoints.Read, GetResponses).Is(SelectionOperations.GetResponseFeed).AnswersFile(mediaTypes).WithOrder(-1);
         feeds.MapMethods("/{feed}.{format}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeedFile).AnswersFile(mediaTypes);
         feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedFileOf).AnswersFile(mediaTypes);
@@ -74,6 +76,9 @@ internal sealed class SyndicationEndpoints : IEndpoints
 
     private static Task<IResult> GetAgenda(string format, AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
         Get(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
+
+    private static Task<IResult> GetConsultations(string format, ConsultationFeedFilter filter, FeedFiles files, HttpContext http) =>
+        Get(PublicList.Consultations, format, filter.Selection, filter.Page, files, http);
 
     private static Task<IResult> GetResponses(string format, ResponseListFilter filter, FeedFiles files, HttpContext http) =>
         Get(PublicList.Responses, format, filter.Selection, filter.Page, files, http);

@@ -9,6 +9,8 @@ internal sealed partial class Story
         await Patch(there, new { deadline = "2099-06-15T23:59" }, there);
         await Get($"/v1/consultations?state=open&centre={owner}");
         await Get(there);
+        await Get("/feeds/consultations.rss?limit=1");
+        await Get("/calendars/consultations.ics?q=samhandling");
         await Post($"{there}/centres/{owner}/decline");
         await Post($"{there}/centres/{owner}/reconsider");
         var response = $"{there}/response";
@@ -47,6 +49,29 @@ internal sealed partial class Story
         await Post($"{response}/redactions", new { part = "section", number = 1, version = 1, reason = NameThere });
         await Post($"{response}/abandon", new { reason = "Forslaget er trukket" });
         await Post($"{there}/close");
+        await OralHearing();
+    }
+
+    private async Task OralHearing()
+    {
+        var leader = await gateway.PersonFor(owner, "leader");
+        var found = await leader.Post("/v1/consultations", new
+        {
+            kind = "oral-hearing", owner, title = "Statsbudsjettet", issuer = "Stortinget", deadline = "2099-10-08T12:00", heldAt = "2099-10-15T10:00",
+        });
+        var there = $"/v1/consultations/{found.Text("id")}";
+        var response = $"{there}/response";
+        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
+        object[] sections = [new { title = "Tilskudd", text = "Vi ber om to år." }];
+        (await leader.Post($"{there}/open", null)).IsStatus(200);
+        (await leader.Post(response, new { lead = owner, centres = Array.Empty<string>(), quorum, sections })).IsStatus(201);
+        (await leader.Post($"{response}/sections/1/amendments", new { basedOn = 1, from = 10, to = 12, replacement = "fem" })).IsStatus(201);
+        (await leader.Put($"{response}/sections/1", new { title = "Tilskudd", text = "Vi ber om tre år." }, ("If-Match", "\"1\""))).IsStatus(200);
+        await Post($"{response}/amendments/1/renew", new { basedOn = 2 });
+        await walker.Step(owner, "PUT", $"{response}/centres/{invited}");
+        await Put($"{response}/speakers", new { speakers = new[] { invited } });
+        await Put($"{response}/lead", new { lead = invited });
+        await walker.Step(owner, "DELETE", $"{response}/centres/{owner}", self: leader);
     }
 
     private async Task<string> Opened()

@@ -29,6 +29,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         }),
         "/feeds.opml", "/feeds.html", "/v1/feeds/all", "/v1/feeds/all?topic=hope", "/v1/wall", "/v1/tags", "/v1/updates",
         "/v1/agenda", "/v1/activities", "/v1/offerings", "/v1/doors", "/v1/responses", "/v1/consultations", "/v1/search?q=sak",
+        "/feeds/consultations.rss", "/calendars/consultations.ics",
         "/calendars/all.ics", $"/calendars/agenda.ics?centre={centre}&to={Day(7)}", $"/calendars/centres/{centre}.ics",
         $"/calendars/centres/{centre}/offerings.ics", $"/calendars/activities/{Activity}.ics",
         "/", "/nn/sentre", $"/sentre/{centre}", "/tilbud", "/nyheter", "/aktiviteter", "/sok?q=sak", "/sitemap.xml",

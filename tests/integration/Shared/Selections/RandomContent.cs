@@ -137,7 +137,8 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     {
         var (owner, title) = (One(Choices["centre"]), One(Choices["q"]));
         var leader = await gateway.PersonFor(owner, "leader");
-        var id = await Post("/v1/consultations", new { owner, title, issuer = "Departementet", deadline = "2099-06-01T23:59" });
+        var (kind, network, topics) = (One(["response", "oral-hearing"]), One(Choices["network"]), Some("topic"));
+        var id = await Post("/v1/consultations", new { owner, title, kind, network, topics, issuer = "Departementet", deadline = "2099-06-01T23:59" });
         var response = $"/v1/consultations/{id}/response";
         (await leader.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
         (await leader.Post(response, new
@@ -153,7 +154,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         {
             Assert.InRange((await leader.Post($"{response}/submit", new { format = "html", channel = "post" })).Status, 200, 201);
             Items.Add(new("responses", id, Today));
-            Note(Items[^1], owner, [("q", [title]), ("place", [centres[owner].Near])]);
+            Note(Items[^1], owner, [("q", [title]), ("place", [centres[owner].Near]), ("kind", [kind]), ("network", [network]), ("topic", topics)]);
         }
     }
 

@@ -41,7 +41,7 @@ public sealed partial class SelectingInEveryFormat
             await WriteAndCompareNews();
             await WriteAgendaAndResponses();
             await Compare(PublicList.Agenda, ["drop-in", "course", "seminar"], content.Today.AddDays(1));
-            await Compare(PublicList.Responses, [], content.Today.AddDays(-3));
+            await Compare(PublicList.Responses, ["response", "oral-hearing"], content.Today.AddDays(-3));
         }
         finally
         {

@@ -120,11 +120,11 @@ public class DiscussingAResponse
     public void accepts_into_the_version_that_it_was_carried_to()
     {
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
-        Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Editor(Varres), 1, 1, carried, null, null)));
-        var accepted = discussed.After(it => it.Accept(Editor(Varres), 1, 2, carried, new(1, 0, 2, "stored"), null)).Response;
+        Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Editor(Varres), 1, 1, carried, null)));
+        var accepted = discussed.After(it => it.Accept(Editor(Varres), 1, 2, carried, null)).Response;
         Assert.Equal((3, carried.Hash, "Del 1"), (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title));
         Assert.Equal([Varres], accepted.Sections[0].Contributors.AsEnumerable());
-        var already = Assert.Single(discussed.Response.Accept(Editor(Varres), 1, 2, null, null, null).Events);
+        var already = Assert.Single(discussed.Response.Accept(Editor(Varres), 1, 2, null, null).Events);
         Assert.Equal(new AmendmentAccepted(1), already);
     }
 
@@ -151,7 +151,7 @@ public class DiscussingAResponse
             "propose" => it.Response.Propose(by, new(0, 1, 2, 0, 2, "stored"), it.Plan, notOpen, now),
             "comment" => it.Response.Comment(by, 1, 1, "Ja.", "stored", it.Plan, notOpen, now),
             "resolve" => it.Response.Resolve(by, 1, notOpen),
-            "accept" => it.Response.Accept(by, 1, 2, Section(1, "Ni støtter forslaget."), null, notOpen),
+            "accept" => it.Response.Accept(by, 1, 2, Section(1, "Ni støtter forslaget."), notOpen),
             _ => it.Response.Reject(by, 1, "Nei", "hash", notOpen),
         };
     }

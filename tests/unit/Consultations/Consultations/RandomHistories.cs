@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Consultations;
 /// </summary>
 public class RandomHistories
 {
-    private const int Steps = 120;
+    private const int Steps = 160;
     private static readonly int stories = Trials.Size(60, 100, 300);
 
     [Fact]
@@ -33,7 +33,8 @@ public class RandomHistories
         // A story in which nothing happens proves nothing.
         Assert.All(
             new[] { "write yes", "write precondition.failed", "write response.not_drafting", "freeze yes", "sign yes", "judge yes",
-                "judge verdict.text_changed", "reopen yes", "clock yes", "move yes", "confirm yes", "submit yes", "submit response.is_submitted" },
+                "judge verdict.text_changed", "reopen yes", "clock yes", "move yes", "confirm yes", "submit yes", "submit response.is_submitted",
+                "add yes", "leave yes", "hand-over yes" },
             it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}"));
         Assert.Contains("submit response.findings_open", done.Keys);
     }
@@ -42,27 +43,31 @@ public class RandomHistories
     {
         private const string Called = "Ring 22 33 44 55.";
         private static readonly string[] texts = ["Ja.", "Nei.", "Kanskje.", "Vi vet ikke.", "Vi vil ha mer tid.", Called];
+        private static readonly OrganisationId[] centres = [Kbt, Varres, Bikuben, Sagatun];
         private readonly Random _random = new(seed);
         private readonly List<List<string>> _written = [["Vi støtter forslaget."], ["Vi har innvendinger."]];
         private readonly Dictionary<OrganisationId, (Verdict Verdict, int[] Except, string[] Read)> _said = [];
         private readonly HashSet<int> _confirmed = [];
+        private readonly List<OrganisationId> _parties = [Kbt, Varres, Bikuben];
+        private OrganisationId _lead = Kbt;
         private List<string>? _sent;
         private Consultation _it = Begin(new(seed % 3 + 1, seed % 2 == 0 ? [] : [Varres], seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit));
         private DateTimeOffset _now = Noon;
 
         private JointResponse Response => _it.Response;
 
-        public string Step() => _random.Next(18) switch
+        public string Step() => _random.Next(20) switch
         {
             < 5 => Write(),
-            5 => Take("freeze", Response.Freeze(Editor(Kbt), null)),
-            6 or 7 => Take("sign", Response.BeginSigning(Editor(Kbt), _it.Plan, null, _now)),
+            5 => Take("freeze", Response.Freeze(Editor(_lead), null)),
+            6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, null, _now)),
             8 or 9 or 10 => Judge(),
-            11 => Take("reopen", Response.Reopen(Editor(Kbt), "Nytt", "hash", _it.Plan, null, _now)),
+            11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
             12 => Clock(),
             13 => Confirm(),
             14 or 15 or 16 => Take("submit", _it.Submit(_now), () => _sent = [.. _written.Select(it => it[^1])]),
-            _ => Take("move", _it.Change(Editor(Kbt), null, new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null), _now)),
+            17 or 18 => ChangeParties(),
+            _ => Take("move", _it.Change(Editor(_lead), null, new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null), _now)),
         };
 
         /// <summary>What is another than the model says; null for nothing.</summary>
@@ -79,8 +84,13 @@ public class RandomHistories
                 return "an edit is lost, or there are two of one";
             }
 
+            if (Response.Lead != _lead || centres.Any(it => Response.Concerns(Reader(it)) != _parties.Contains(it)))
+            {
+                return "somebody else leads, or has access";
+            }
+
             var signers = _said.Where(it => Stands(it.Value)).Select(it => it.Key).ToHashSet();
-            var quorum = signers.Count >= Response.Quorum.AtLeast && Response.Quorum.MustSign.All(signers.Contains);
+            var quorum = signers.Count >= seed % 3 + 1 && (seed % 2 == 0 || signers.Contains(Varres));
             var looked = Enumerable.Range(1, _written.Count).All(it => _written[it - 1][^1] != Called || _confirmed.Contains(it));
             if (_sent is not null && (Response.State != ResponseState.Submitted || !_sent.SequenceEqual(_written.Select(it => it[^1]))))
             {
@@ -92,6 +102,8 @@ public class RandomHistories
             return !signers.SetEquals(Response.Signatures.Select(it => it.Centre))
                 ? "a signature stands on a text that its centre did not read, or does not stand though it did"
                 : Response.HasQuorum != quorum ? "the quorum is wrong"
+                : Response.State is ResponseState.Ready or ResponseState.Submitted && !quorum && !(Response.ForSignersOnly && signers.Count > 0)
+                    ? "it rests on a signature that has left"
                 : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.None && !(quorum && all) ? "it is ready, and should not be"
                 : Response.State is ResponseState.Ready or ResponseState.Submitted && !looked ? "nobody has looked at what was found"
                 : Response.State == ResponseState.Signing && quorum && all && looked ? "it should be ready"
@@ -105,12 +117,12 @@ public class RandomHistories
 
         private string Write()
         {
-            var by = Response.Centres[_random.Next(3)];
+            var by = _parties[_random.Next(_parties.Count)];
             var isNew = _written.Count < 5 && _random.Next(12) == 0;
             var number = isNew ? _written.Count + 1 : _random.Next(_written.Count) + 1;
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
-            return Take("write", Response.Write(Editor(isNew ? Kbt : by), basedOn, Section(number, text), null), () =>
+            return Take("write", Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), null), () =>
             {
                 if (isNew)
                 {
@@ -124,7 +136,7 @@ public class RandomHistories
         /// <summary>Sometimes somebody has an older text before their eyes.</summary>
         private string Judge()
         {
-            var centre = Response.Centres[_random.Next(3)];
+            var centre = _parties[_random.Next(_parties.Count)];
             var read = _written.Select(it => _random.Next(10) == 0 ? it[_random.Next(it.Count)] : it[^1]).ToArray();
             var verdict = (Verdict)_random.Next(1, 6);
             int[] except = verdict == Verdict.SignExcept ? [_random.Next(_written.Count) + 1] : [];
@@ -135,11 +147,31 @@ public class RandomHistories
                 () => _said[centre] = (verdict, except, read));
         }
 
+        private string ChangeParties()
+        {
+            var centre = centres[_random.Next(centres.Length)];
+            if (!_parties.Contains(centre))
+            {
+                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, null, _now), () => _parties.Add(centre));
+            }
+
+            if (_random.Next(2) == 0)
+            {
+                return Take("hand-over", Response.HandOver(Editor(_lead), centre), () => _lead = centre);
+            }
+
+            return Take("leave", _it.Leave(Leader(centre), centre), () =>
+            {
+                _parties.Remove(centre);
+                _said.Remove(centre);
+            });
+        }
+
         private string Confirm()
         {
             var open = Response.Findings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
             return open is [] ? "nothing found"
-                : Take("confirm", Response.Confirm(Person(Kbt), open[0].Finding.Id, null), () => _confirmed.Add(open[0].Section!.Value));
+                : Take("confirm", Response.Confirm(Person(_lead), open[0].Finding.Id, null), () => _confirmed.Add(open[0].Section!.Value));
         }
 
         private string Clock()

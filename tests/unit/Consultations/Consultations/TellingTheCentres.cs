@@ -54,6 +54,9 @@ public partial class TellingTheCentres
         new("stops with enough", Signing.Signed(Kbt, Varres), it => it.Due(stopped), $"response.reminder: bikuben; response.ready: {All}"),
         new("stops with enough for what nobody has looked at", found, it => it.Due(stopped), "response.reminder: bikuben; response.findings_open: kbt bikuben"),
         new("stops with too few", Signing.After(Signing.Due(reminder.AddDays(6))), it => it.Due(stopped), $"response.abandoned: {All}"),
+        new("adds a party", Begun, it => it.Response.AddParty(Editor(Kbt), Sagatun, it.Plan, null, Noon), $"response.party_added: {All} sagatun"),
+        new("leaves", Begun, it => it.Leave(Leader(Varres), Varres), $"response.party_left: {All}"),
+        new("hands over", Begun, it => it.Response.HandOver(Editor(Kbt), Varres), "response.lead_changed: varres kbt bikuben"),
         new("reopens", Signing, it => it.Response.Reopen(Editor(Kbt), "Feil tall", "hash", it.Plan, null, Noon), $"response.reopened: {All}"),
         new("writes what nobody has signed", Begun, it => it.Write(Kbt, 1, "Nytt."), ""),
         new("writes what one excepted", reopened, it => it.Write(Kbt, 2, "Vi har store innvendinger."), "response.signature_lapsed: kbt [2]"),
@@ -85,7 +88,7 @@ public partial class TellingTheCentres
     {
         var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Consultations", "Consultations", "Notices.cs"));
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
-        Assert.Equal(13, types.Length);
+        Assert.Equal(16, types.Length);
         Assert.Equal(types.Order(), rows.SelectMany(it => it.Tells.Split("; ")).Select(it => it.Split(':')[0]).Where(it => it != "").Distinct().Order());
         var described = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "organisations.md"));
         Assert.All(types, it => Assert.Contains($"`{it}`", described, StringComparison.Ordinal));

@@ -1,0 +1,85 @@
+using System.Reflection;
+using Microsoft.AspNetCore.Http.Extensions;
+using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Api.Calendars;
+using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Selections;
+using NetworkBackend.Consultations;
+using NetworkBackend.Selections;
+using NetworkBackend.Web.Consultations;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Selections;
+
+namespace NetworkBackend.Api.Consultations;
+
+/// <summary>The selection of the calendar of open consultations.</summary>
+internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+{
+    public static ValueTask<ConsultationCalendarFilter?> BindAsync(HttpContext http)
+    {
+        var query = new QueryReader(http);
+        return new(new ConsultationCalendarFilter(query.Selection(SelectionRules.Consultations), query.Problem));
+    }
+
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
+        builder.TakesSelection(SelectionRules.Consultations, "deadline");
+}
+
+/// <summary>The deadlines of open consultations, and the times of oral hearings, as a calendar.</summary>
+internal sealed class ConsultationCalendar : IEndpoints
+{
+    public static void Map(ApiRoutes routes) => routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter)
+        .MapMethods("/consultations.ics", Endpoints.Read, Get)
+        .Is(SelectionOperations.GetConsultationCalendar).AnswersFile(CalendarEndpoints.MediaType);
+
+    private static async Task<IResult> Get(
+        ConsultationCalendarFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+    {
+        var at = await contexts.Of(filter.Selection, http);
+        if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
+        {
+            return problem;
+        }
+
+        var open = await grains.ConsultationQueries.Current(filter.Selection, after: null, int.MaxValue, http.RequestAborted);
+        var title = at.TitleOf(at.Words.OpenConsultations, filter.Selection);
+        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh);
+        return PreparedResponse.Of(CalendarFile.Of(head, open.SelectMany(it => EntriesOf(it, at))), CalendarEndpoints.MediaType);
+    }
+
+    private static IEnumerable<CalendarEntry> EntriesOf(CurrentConsultation open, SiteContext at)
+    {
+        var consultation = open.Consultation;
+        var profile = consultation.Profile;
+        var item = ListedItem.Of(open, at);
+        if (consultation.Deadline != profile.HeldAt)
+        {
+            // A deadline fills its day, because nobody sees an entry at 23:59. Noon is in the next day also when clocks change.
+            var nextNoon = consultation.Deadline - NorwegianDates.Local(consultation.Deadline).TimeOfDay + TimeSpan.FromHours(36);
+            yield return Entry("deadline", at.Words.DeadlineOf(profile.Kind), consultation.Deadline) with { Ends = nextNoon, IsWholeDays = true };
+        }
+
+        if (profile.HeldAt is { } heldAt)
+        {
+            yield return Entry("hearing", at.Words.Of(profile.Kind), heldAt);
+        }
+
+        CalendarEntry Entry(string part, string label, DateTimeOffset time) => new(
+            Uid: $"{consultation.Id}-{part}@consultations.network-backend",
+            Sequence: consultation.Revision,
+            Status: CalendarStatus.Confirmed,
+            Starts: time,
+            Ends: time,
+            Created: open.Registered,
+            Modified: open.Changed,
+            Title: $"{label}: {profile.Title}",
+            Language: "nb",
+            Description: $"{item.Text}\n{at.Host}{item.Address}",
+            Place: null,
+            Url: at.Host + item.Address,
+            Kind: null);
+    }
+}

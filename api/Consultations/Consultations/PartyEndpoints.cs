@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using System.ComponentModel.DataAnnotations;
+using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Bodies;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+
+namespace NetworkBackend.Api.Consultations;
+
+/// <summary>The new lead of a joint response.</summary>
+internal sealed record LeadRequest
+{
+    /// <summary>A centre that takes part.</summary>
+    public required OrganisationId Lead { get; init; }
+}
+
+/// <summary>Who speaks at an oral hearing.</summary>
+internal sealed record SpeakersRequest
+{
+    /// <summary>Parties, in the order in which they speak. With none, the lead speaks.</summary>
+    [MaxLength(200), Distinct]
+    public required ImmutableArray<OrganisationId> Speakers { get; init; }
+}
+
+internal sealed class PartyEndpoints : IEndpoints
+{
+    public static void Map(ApiRoutes routes)
+    {
+        var group = routes.V1.MapGroup("/consultations").Under(ConsultationEndpoints.Chapter);
+        group.MapPut("/{id}/response/centres/{centre}", Add).Is(ConsultationOperations.AddParty);
+        group.MapDelete("/{id}/response/centres/{centre}", Leave).Is(ConsultationOperations.LeaveResponse);
+        group.MapPut("/{id}/response/lead", HandOver).Is(ConsultationOperations.HandOverResponse);
+        group.MapPut("/{id}/response/speakers", ChooseSpeakers).Is(ConsultationOperations.ChooseSpeakers);
+    }
+
+    private static async Task<ApiResult<JointResponseResponse>> Add(
+        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(JointResponseResponse.From);
+
+    private static async Task<ApiResult<NoContent>> Leave(
+        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
+        await grains.Consultation(id).Leave(write.Command, centre, cancellation) is { } refusal ? refusal.ToProblem() : NoContent.It;
+
+    private static async Task<ApiResult<JointResponseResponse>> HandOver(
+        ConsultationId id, Write<LeadRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation)).ToResult(JointResponseResponse.From);
+
+    private static async Task<ApiResult<JointResponseResponse>> ChooseSpeakers(
+        ConsultationId id, Write<SpeakersRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation)).ToResult(JointResponseResponse.From);
+}

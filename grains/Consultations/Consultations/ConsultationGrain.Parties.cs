@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Who takes part, leads and speaks.</summary>
+internal sealed partial class ConsultationGrain
+{
+    public async Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation)
+    {
+        if (Hidden(command.By) is { } hidden)
+        {
+            return hidden;
+        }
+
+        ConsultationContext facts = new(await GrainFactory.MemberQueries.Missing([party], cancellation));
+        var closed = await GrainFactory.ClosedAmong([party], command.By, cancellation);
+        var lead = Journal.Durable.State.Response.Lead;
+        var successor = (await GrainFactory.Centre(lead).Get(cancellation)).Value?.Closing?.Successor;
+        return await Answer(command, Decide, AppendExtras.None, cancellation);
+
+        Decision<ConsultationEvent> Decide(Consultation state) => state.Response
+            .AddParty(command.By, party, state.Plan, state.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+            .Then(events => party == successor ? state.With(events).Response.InheritLead(lead, party) : Decision.AlreadySo)
+            .Unless(facts.Check())
+            .UnlessClosed(closed, _ => closed);
+    }
+
+    public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation) =>
+        (await Record(command, it => it.Leave(command.By, party), AppendExtras.None, cancellation)).Refusal;
+
+    public async Task<Outcome<ResponseView>> HandOver(Command command, OrganisationId lead, CancellationToken cancellation)
+    {
+        var facts = await Facts([lead], cancellation);
+        var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
+        return await Answer(
+            command, it => it.Response.HandOver(command.By, lead).Unless(facts.Check()).UnlessClosed(closed, _ => closed),
+            AppendExtras.None, cancellation);
+    }
+
+    public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
+    {
+        Command command = new(Caller.System, $"{Id}:inherit:{closed}@{Journal.Durable.Version}", "");
+        return Record(command, it => it.Response.InheritLead(closed, successor), AppendExtras.Silent, cancellation);
+    }
+
+    public Task<Outcome<ResponseView>> SeePartyChanges(Command command, OrganisationId party, int count, CancellationToken cancellation) =>
+        Answer(command, it => it.Response.SeePartyChanges(command.By, party, count), AppendExtras.None, cancellation);
+
+    public Task<Outcome<ResponseView>> ChooseSpeakers(
+        Command command, ImmutableArray<OrganisationId> speakers, CancellationToken cancellation) =>
+        Answer(command, it => it.Response.ChooseSpeakers(command.By, speakers), AppendExtras.None, cancellation);
+}

@@ -1,0 +1,44 @@
+using NetworkBackend.Selections;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The kind, network and topics of consultations, by which all their lists select.</summary>
+internal static class ConsultationLabels
+{
+    public static IEnumerable<Statement> Rows(AppliedEvent<Consultation, ConsultationEvent> happened)
+    {
+        if (happened.Change is not (ConsultationDiscovered or ConsultationChanged))
+        {
+            yield break;
+        }
+
+        var profile = happened.After.Profile;
+        yield return Statement.Of($"DELETE FROM consultation_label WHERE consultation = {happened.Id}");
+        foreach (var topic in profile.Topics.Distinct())
+        {
+            yield return Insert(happened.Id, Criterion.Topic, topic);
+        }
+
+        if (profile.Network is { } network)
+        {
+            yield return Insert(happened.Id, Criterion.Network, network.Value);
+        }
+    }
+
+    /// <summary>Adds the conditions on <c>consultation_row c</c>. Op-eds are selected only by their kind.</summary>
+    public static void Select(Selection selection, Conditions where)
+    {
+        var kinds = Enum.GetValues<JointTextKind>()
+            .Where(it => selection.Kinds.IsEmpty ? it != JointTextKind.OpEd : selection.Kinds.Contains(SelectionRules.NameOf(it)));
+        where.Add(new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where));
+        foreach (var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic))
+        {
+            var matches = $"l.kind = {where.Value(criterion.Kind)} AND {criterion.In("l.value", where)}";
+            where.Add($"EXISTS (SELECT 1 FROM consultation_label l WHERE l.consultation = c.id AND {matches})");
+        }
+    }
+
+    private static Statement Insert(string consultation, string kind, string value) =>
+        Statement.Of($"INSERT INTO consultation_label (consultation, kind, value) VALUES ({consultation}, {kind}, {value})");
+}

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using NetworkBackend.Search;
+using NetworkBackend.Selections;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Search;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The one answer to which open consultations a selection means. Some tens are open at a time.</summary>
+internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex search, TimeProvider clock) : ISingleton
+{
+    /// <summary>All of them after a cursor, earliest deadline first.</summary>
+    public async Task<ImmutableArray<CurrentConsultation>> Of(Selection selection, ConsultationCursor? after, CancellationToken cancellation)
+    {
+        var found = await readModel.Query(
+            Query(selection, after),
+            row => new CurrentConsultation(ConsultationQueries.View(row), row.Time("registered"), row.Time("changed")),
+            cancellation);
+        if (selection.Words is not { } words)
+        {
+            return found;
+        }
+
+        WordFilter filter = new(search, ThingKind.Consultation, words);
+        var withWords = await filter.Among(found.Select(it => it.Consultation.Id.Value), cancellation);
+        return [.. found.Where(it => withWords.Contains(it.Consultation.Id.Value))];
+    }
+
+    private Statement Query(Selection selection, ConsultationCursor? after)
+    {
+        Conditions where = new(("c.kind <>", JointTextKind.OpEd.Word()), ("c.deadline >=", selection.From), ("c.deadline <", selection.To));
+        where.Add("c.state IN ('discovered', 'open')");
+        where.When("c.ready_by >=", clock.GetUtcNow()); // one that was imported after its deadline never closes by itself
+        where.When("(c.deadline, c.id) >", after?.Deadline, after?.Id.Value);
+        ConsultationLabels.Select(selection, where);
+        return where.Of($"""
+            SELECT {ConsultationQueries.Columns}, c.registered AS registered, c.changed AS changed
+            FROM consultation_row c WHERE {where} ORDER BY c.deadline, c.id
+            """);
+    }
+}

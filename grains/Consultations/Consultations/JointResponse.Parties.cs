@@ -1,0 +1,151 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>A change of the parties that one of them has not seen yet.</summary>
+internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change);
+
+/// <summary>Who takes part, leads and speaks. No change of the parties changes the quorum.</summary>
+internal sealed partial record JointResponse
+{
+    private const int MostBesideLead = 200;
+
+    /// <summary>How often the parties have changed.</summary>
+    public int PartyChanges { get; init; }
+
+    public ImmutableArray<UnseenChange> Unseen { get; init; } = [];
+
+    public ImmutableArray<OrganisationId> ChosenSpeakers { get; init; } = [];
+
+    /// <summary>Who speaks at an oral hearing: the lead, unless it has chosen others.</summary>
+    [JsonIgnore]
+    public ImmutableArray<OrganisationId> Speakers =>
+        Kind == JointTextKind.OralHearing && ChosenSpeakers.IsEmpty ? [Lead] : ChosenSpeakers;
+
+    /// <summary>The speakers that the document may name.</summary>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> NamedSpeakers => ForSignersOnly ? Speakers.Intersect(Named.Select(it => it.Centre)) : Speakers;
+
+    private Refusal? IfSubmitted => State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : null;
+
+    public Decision<ConsultationEvent> AddParty(
+        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+    {
+        var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && now <= plan.SignOffStop;
+        return (ForLead(by) ?? IfSubmitted ?? notOpen) switch
+        {
+            { } refusal => refusal,
+            _ when Centres.Contains(party) => Decision.AlreadySo,
+            _ when Centres.Length > MostBesideLead => ConsultationRefusals.TooManyParties,
+            _ => Advanced([new PartyAdded(party, by.Organisation, resumesSignOff)]),
+        };
+    }
+
+    /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
+    public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
+        !Concerns(by) ? ConsultationRefusals.NoResponse
+        : by.Organisation != party ? ConsultationRefusals.NotYourParty
+        : !by.MayLead(party) ? ConsultationRefusals.NotALeader
+        : State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted
+        : party == Lead ? ConsultationRefusals.LeadStays
+        : Advanced([new PartyLeft(party)]);
+
+    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) => (ForLead(by) ?? IfSubmitted) switch
+    {
+        { } refusal => refusal,
+        _ when lead == Lead => Decision.AlreadySo,
+        _ when !Centres.Contains(lead) => ConsultationRefusals.NotAParty,
+        _ => new LeadChanged(lead, by.Organisation),
+    };
+
+    /// <summary>A successor that does not take part inherits nothing: the parties have not shown it their text.</summary>
+    public Decision<ConsultationEvent> InheritLead(OrganisationId closed, OrganisationId successor) =>
+        Lead == closed && Centres.Contains(successor) && State != ResponseState.Submitted
+            ? new LeadChanged(successor, By: null)
+            : Decision.AlreadySo;
+
+    public Decision<ConsultationEvent> SeePartyChanges(Caller by, OrganisationId party, int count) => ForStaff(by) switch
+    {
+        { } refusal => refusal,
+        _ when !by.MayEditFor(party) => CommonRefusals.NotAnEditor,
+        _ when count < 1 || UnseenBy(party).IsEmpty => Decision.AlreadySo,
+        _ => new PartyChangesSeen(party, count),
+    };
+
+    public Decision<ConsultationEvent> ChooseSpeakers(Caller by, ImmutableArray<OrganisationId> speakers) =>
+        (ForLead(by) ?? IfSubmitted) switch
+        {
+            { } refusal => refusal,
+            _ when Kind != JointTextKind.OralHearing => ConsultationRefusals.NotOral,
+            _ when !speakers.All(Centres.Contains) => ConsultationRefusals.NotAParty,
+            _ when speakers.Distinct().SequenceEqual(ChosenSpeakers) => Decision.AlreadySo,
+            _ => new SpeakersChosen([.. speakers.Distinct()]),
+        };
+
+    public ImmutableArray<PartyChange> UnseenBy(OrganisationId party) =>
+        [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
+
+    /// <summary>As at the start, a party writes the sections that all write.</summary>
+    private JointResponse With(PartyAdded added)
+    {
+        var after = this with
+        {
+            Centres = Centres.Add(added.Party),
+            Sections = [.. Sections.Select(Shared)],
+            SignOff = added.ResumesSignOff ? SignOffOutcome.None : SignOff,
+        };
+        return after.Telling(new(PartyChangeKind.Added, added.Party), added.By);
+
+        Section Shared(Section section) => Centres.All(section.Contributors.Contains)
+            ? section with { Contributors = section.Contributors.Add(added.Party) }
+            : section;
+    }
+
+    private JointResponse With(PartyLeft left)
+    {
+        var party = left.Party;
+        var after = this with
+        {
+            Centres = Centres.Remove(party),
+            Sections = [.. Sections.Select(it => it with { Contributors = [.. it.Contributors.Except([party]).DefaultIfEmpty(Lead)] })],
+            Verdicts = Verdicts.RemoveAll(it => it.Centre == party),
+            ChosenSpeakers = ChosenSpeakers.Remove(party),
+            Replaced = Replaced.RemoveAll(it => it.Of == party),
+            Unseen = Unseen.RemoveAll(it => it.Recipient == party),
+        };
+
+        // An outcome that rested on this signature is void. The sign-off goes on, or is due to be decided again.
+        if (IsUnderWay && after.QuorumOutcome != SignOff)
+        {
+            after = after with { SignOff = SignOffOutcome.None };
+        }
+
+        return after.Telling(new(PartyChangeKind.Left, party), party);
+    }
+
+    private JointResponse With(LeadChanged changed)
+    {
+        var after = this with { Lead = changed.Lead, Centres = [changed.Lead, .. Centres.Remove(changed.Lead)] };
+        return after.Telling(new(PartyChangeKind.Leads, changed.Lead), changed.By);
+    }
+
+    private JointResponse With(PartyChangesSeen seen) => this with
+    {
+        Unseen =
+        [
+            .. Unseen.Where(it => it.Recipient != seen.Party),
+            .. Unseen.Where(it => it.Recipient == seen.Party).Skip(seen.Count),
+        ],
+    };
+
+    private JointResponse Telling(PartyChange change, OrganisationId? actor) => this with
+    {
+        PartyChanges = PartyChanges + 1,
+        Unseen = [.. Unseen, .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change))],
+    };
+}

@@ -1,0 +1,68 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>What an e-mail says before the title of a joint text, which does not say what to do.</summary>
+internal static class JointTextSteps
+{
+    /// <summary>Null for a task about something else.</summary>
+    public static string? Of(WaitingTask task, Phrases say) => (task.TextKind, task.Type) switch
+    {
+        (JointTextKind.OpEd, WaitingTypes.Hearing) => say[
+            "Velg hvem som skriver kronikken: ", "Vel kven som skriv kronikken: ", "Choose who writes the op-ed: "],
+        (JointTextKind.OpEd, WaitingTypes.Submission) => say[
+            "Send kronikken til avisen: ", "Send kronikken til avisa: ", "Send the op-ed to the newspaper: "],
+        (JointTextKind.OpEd, _) => Of(task.Type, say["kronikken", "the op-ed"], say),
+        (JointTextKind.OralHearing, WaitingTypes.Hearing) => say[
+            "Vil dere delta i høringen? ", "Vil de delta i høyringa? ", "Will you take part in the hearing? "],
+        (JointTextKind.OralHearing, _) => Of(task.Type, say["notatet", "the notes"], say),
+        _ => Of(task.Type, say["høringssvaret", "høyringssvaret", "the joint response"], say),
+    };
+
+    private static string? Of(string task, string text, Phrases say) => task switch
+    {
+        WaitingTypes.Hearing => say[
+            "Vil dere svare på høringen? ",
+            "Vil de svare på høyringa? ",
+            "Will you respond to the consultation? "],
+        WaitingTypes.Section => say[
+            $"Skriv deres del av {text}: ",
+            $"Skriv dykkar del av {text}: ",
+            $"Write your section of {text}: "],
+        WaitingTypes.Discussion => say[
+            $"Svar på forslag til {text}: ",
+            $"Svar på forslag til {text}: ",
+            $"Reply to suggestions for {text}: "],
+        WaitingTypes.Replaced => say[
+            $"Se hva som ble endret i {text}: ",
+            $"Sjå kva som vart endra i {text}: ",
+            $"See what was changed in {text}: "],
+        WaitingTypes.Signing => say[
+            $"Be sentrene signere {text}: ",
+            $"Be sentera signere {text}: ",
+            $"Ask the centres to sign {text}: "],
+        WaitingTypes.Signature => say[
+            $"Les og signer {text}: ",
+            $"Les og signer {text}: ",
+            $"Read and sign {text}: "],
+        WaitingTypes.Findings => say[
+            $"Se etter personopplysninger i {text}: ",
+            $"Sjå etter personopplysningar i {text}: ",
+            $"Check {text} for personal data: "],
+        WaitingTypes.Sending => say[
+            $"Send {text}: ",
+            $"Send {text}: ",
+            $"Send {text}: "],
+        WaitingTypes.Submission => say[
+            $"Lag det ferdige {text}: ",
+            $"Lag det ferdige {text}: ",
+            $"Finish {text}: "],
+        WaitingTypes.Parties => say[
+            $"Se hvem som er med på {text} nå: ",
+            $"Sjå kven som er med på {text} no: ",
+            $"See who takes part in {text} now: "],
+        _ => null,
+    };
+}

@@ -1,0 +1,23 @@
+namespace NetworkBackend.Tests.Releases;
+
+/// <summary>An oral hearing whose parties change.</summary>
+internal sealed partial class GoldenStory
+{
+    private async Task ChangedParties()
+    {
+        var there = await Send("/v1/consultations", new
+        {
+            kind = "oral-hearing", owner = "kbt", title = "Budsjettet", issuer = "Stortinget", deadline = Later, heldAt = Later, topics = new[] { "hope" },
+        });
+        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
+        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum });
+        await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
+        await Send(HttpMethod.Put, $"{there}/response/speakers", new { speakers = new[] { "varres" } });
+        await Send(HttpMethod.Put, $"{there}/response/lead", new { lead = "sagatun" });
+        using var leader = await AtTheDesk("Tone Nordmann", "leader");
+        await leader.Open($"/desk/kbt/svar/{there.Split('/')[^1]}");
+        await leader.Press("Det er greit");
+        await leader.Press("Vi trekker oss");
+    }
+}

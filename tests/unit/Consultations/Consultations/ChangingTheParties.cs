@@ -1,0 +1,89 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class ChangingTheParties
+{
+    private static readonly Consultation ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+
+    [Fact]
+    public void lets_a_new_party_write_what_all_write()
+    {
+        var divided = Begun.After(it => it.Write(Editor(Kbt), 1, Section(2, "Vår del.", Varres), null));
+        var joined = divided.After(Add(divided, Sagatun));
+
+        Assert.Equal("yes", Word(joined.Write(Sagatun, 1, "Nytt.")));
+        Assert.Equal("section.not_contributor", Word(joined.Write(Sagatun, 2, "Nytt.")));
+        Assert.Equal("so", Word(Add(joined, Sagatun)));
+    }
+
+    [Fact]
+    public void lets_a_new_party_sign_after_the_lead_ended_the_sign_off() =>
+        Assert.Equal(3, ended.After(Add(ended, Sagatun)).Signed(Sagatun).Response.Signatures.Count());
+
+    [Fact]
+    public void is_refused_to_the_wrong_caller_and_after_submission()
+    {
+        var submitted = ended.After(ended.Submit());
+        var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
+
+        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Leader(Varres), Sagatun, Begun.Plan, null, Noon)));
+        Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Leader(Varres), Varres)));
+        Assert.Equal("response.not_a_party", Word(Begun.Response.HandOver(Caller.System, Sagatun)));
+        Assert.Equal("response.not_your_party", Word(Begun.Leave(Leader(Kbt), Varres)));
+        Assert.Equal("response.not_your_party", Word(Begun.Leave(Caller.System, Varres)));
+        Assert.Equal("role.leader_required", Word(Begun.Leave(Editor(Varres), Varres)));
+        Assert.Equal("response.lead_cannot_leave", Word(Begun.Leave(Leader(Kbt), Kbt)));
+        Assert.Equal("response.too_many_parties", Word(Add(full, Sagatun)));
+        Assert.All(
+            [Add(submitted, Sagatun), submitted.Leave(Leader(Varres), Varres), submitted.Response.HandOver(Editor(Kbt), Varres)],
+            it => Assert.Equal("response.is_submitted", Word(it)));
+    }
+
+    [Fact]
+    public void applies_the_quorum_rule_again_when_a_needed_signer_leaves()
+    {
+        var left = ended.After(ended.Leave(Leader(Varres), Varres));
+
+        Assert.Equal("response.not_ready", Word(left.Submit()));
+        Assert.Equal(ResponseState.Abandoned, left.After(left.Due(Deadline)).Response.State);
+        Assert.Equal("yes", Word(ended.After(ended.Leave(Leader(Bikuben), Bikuben)).Submit()));
+    }
+
+    [Fact]
+    public void leaves_a_former_owner_no_say()
+    {
+        var handed = Begun.After(it => it.HandOver(Editor(Kbt), Varres));
+        var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
+
+        Assert.Equal("consultation.not_owner", Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon)));
+    }
+
+    [Fact]
+    public void keeps_a_change_new_that_came_while_the_others_were_read()
+    {
+        var twice = Begun.After(Add(Begun, Sagatun)).After(it => it.HandOver(Editor(Kbt), Sagatun));
+        var seen = twice.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1)).Response;
+
+        Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.UnseenBy(Varres)));
+        Assert.Equal(2, seen.UnseenBy(Bikuben).Length);
+    }
+
+    [Fact]
+    public void reopens_what_the_quorum_rule_abandoned_with_time_to_sign()
+    {
+        var now = Deadline.AddDays(-1);
+        var abandoned = Signing.After(Signing.Due(now));
+        var reopened = abandoned.After(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", now));
+
+        Assert.Equal(ResponseState.Drafting, reopened.After(reopened.Due(now.AddHours(20))).Response.State);
+        Assert.Equal("consultation.deadline_passed", Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1))));
+    }
+
+    private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
+        to.Response.AddParty(Editor(Kbt), party, to.Plan, null, Noon);
+}

@@ -1,0 +1,86 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Exports;
+using NetworkBackend.Shared.Journals;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class WritingOtherKinds
+{
+    private static readonly NewConsultation opEd = Found with { Profile = Profile with { Kind = JointTextKind.OpEd } };
+
+    private static readonly NewConsultation oral = Found with
+    {
+        Profile = Profile with { Kind = JointTextKind.OralHearing },
+        HeldAt = new(Deadline.AddDays(30), null),
+    };
+
+    [Fact]
+    public void lets_nothing_happen_at_the_deadline_of_an_op_ed()
+    {
+        var late = Deadline.AddYears(1);
+        var signing = SigningOf(opEd);
+
+        Assert.Null(signing.NextDue);
+        Assert.Equal("yes", Word(signing.Judge(signing.Says(Kbt), now: late)));
+        Assert.Equal("yes", Word(signing.Signed(Kbt, Varres).Submit(late)));
+    }
+
+    [Fact]
+    public void prints_an_op_ed_for_its_signers_without_naming_the_owner()
+    {
+        var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+        var printed = ready.After(ready.Submit());
+
+        Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
+        Assert.Equal("submission.not_printed", ready.CannotSubmit(Editor(Kbt), Sent with { IsUnsent = true }, Noon)?.Code);
+    }
+
+    [Fact]
+    public void counts_the_characters_that_readers_see() => Assert.Equal(
+        "Gi håp.".Length + "Les mer".Length + "Nå".Length + 1,
+        OpEdDocumentModel.Characters([new(1, "Kronikken", "Gi **håp**.\n\n[Les mer](https://example.org)\n"), new(2, "Nå", "😀\n")]));
+
+    [Fact]
+    public void works_on_notes_until_the_hearing_and_follows_it_afterwards()
+    {
+        var late = Deadline.AddDays(5);
+        var signing = SigningOf(oral);
+        var ready = signing.After(signing.Due(late)).Signed(Kbt, Varres);
+        var finished = ready.After(ready.Submit(late));
+        var moved = ConsultationChange.None with { HeldAt = new(Deadline.AddDays(40), null) };
+
+        Assert.Equal(Deadline.AddDays(27), signing.Plan.SignOffStop);
+        Assert.Equal(Deadline.AddDays(40), finished.After(finished.Change(Editor(Kbt), null, moved, late)).ReadyBy);
+        Assert.Equal("response.is_submitted", Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late)));
+    }
+
+    [Fact]
+    public void lets_the_lead_speak_when_the_speaker_leaves()
+    {
+        var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres]));
+
+        Assert.Equal(Varres, Assert.Single(chosen.Response.Speakers));
+        Assert.Equal(Kbt, Assert.Single(chosen.After(chosen.Leave(Leader(Varres), Varres)).Response.Speakers));
+    }
+
+    [Fact]
+    public void refuses_what_does_not_fit()
+    {
+        Assert.Equal("consultation.not_oral", Word(Discover(Found with { HeldAt = oral.HeldAt })));
+        Assert.Equal("consultation.not_oral", Word(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));
+        Assert.Equal("consultation.no_schedule", Word(Discover(opEd with { Rule = new(3, 2, 1, []) })));
+        Assert.Equal("consultation.unknown_topic", Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } })));
+    }
+
+    private static Decision<ConsultationEvent> Discover(NewConsultation text) =>
+        Consultation.None.Discover(Editor(Kbt), text, NothingMissing, Noon);
+
+    private static Consultation SigningOf(NewConsultation text)
+    {
+        NewResponse response = new(Kbt, [Varres], "nb", new(2, [], IfMissed.SubmitForSigners), false, []) { OpensConsultation = true };
+        var found = Consultation.None.After(Discover(text));
+        var begun = found.After(found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon));
+        return begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
+    }
+}

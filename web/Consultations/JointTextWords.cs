@@ -1,0 +1,93 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Selections;
+using NetworkBackend.Web.Updates;
+using NetworkBackend.Web.Words;
+
+namespace NetworkBackend.Web.Consultations;
+
+/// <summary>The site's texts that differ between a response, an op-ed and an oral hearing.</summary>
+internal static class JointTextWords
+{
+    extension(SiteWords words)
+    {
+        public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
+        public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
+        public string DeadlineToTakePart => words[
+            "Frist for å be om å delta",
+            "Frist for å be om å delta",
+            "Deadline for asking to take part"];
+
+        public string Of(JointTextKind kind) => kind switch
+        {
+            JointTextKind.OpEd => words["Kronikk", "Kronikk", "Op-ed"],
+            JointTextKind.OralHearing => words["Muntlig høring", "Munnleg høyring", "Oral hearing"],
+            _ => words["Skriftlig høring", "Skriftleg høyring", "Written consultation"],
+        };
+
+        public string HeadingOfText(JointTextKind kind) => kind switch
+        {
+            JointTextKind.OpEd => words["Kronikken", "Kronikken", "The op-ed"],
+            JointTextKind.OralHearing => words["Notatet", "Notatet", "The notes"],
+            _ => words.ResponseText,
+        };
+
+        public string ReadText(JointTextKind kind) => kind switch
+        {
+            JointTextKind.OpEd => words["Les kronikken", "Les kronikken", "Read the op-ed"],
+            JointTextKind.OralHearing => words["Les notatet", "Les notatet", "Read the notes"],
+            _ => words.ReadResponse,
+        };
+
+        public string DownloadText(JointTextKind kind) => kind switch
+        {
+            JointTextKind.OpEd => words["Last ned kronikken", "Last ned kronikken", "Download the op-ed"],
+            JointTextKind.OralHearing => words["Last ned notatet", "Last ned notatet", "Download the notes"],
+            _ => words.DownloadAnswer,
+        };
+
+        public string TextAtIssuer(JointTextKind kind) => kind switch
+        {
+            JointTextKind.OpEd => words[
+                "Les kronikken i avisen",
+                "Les kronikken i avisa",
+                "Read the op-ed in the newspaper"],
+            JointTextKind.OralHearing => words["Opptak eller referat", "Opptak eller referat", "Recording or minutes"],
+            _ => words.PublishedByIssuer,
+        };
+
+        public string WhoWroteText(JointTextKind kind, string names, string issuer) => kind switch
+        {
+            JointTextKind.OpEd => words[
+                $"{names} har skrevet en kronikk i {issuer}.",
+                $"{names} har skrive ein kronikk i {issuer}.",
+                $"{names} wrote an op-ed in {issuer}."],
+            JointTextKind.OralHearing => words[
+                $"{names} står bak et notat til muntlig høring hos {issuer}.",
+                $"{names} står bak eit notat til munnleg høyring hos {issuer}.",
+                $"{names} agreed on notes for an oral hearing at {issuer}."],
+            _ => words.HaveAnswered(names, issuer),
+        };
+
+        public string DeadlineOf(JointTextKind kind) => kind == JointTextKind.OralHearing ? words.DeadlineToTakePart : words.Deadline;
+
+        /// <summary>The deadline, and the time of an oral hearing, without a final full stop.</summary>
+        public string DatesOf(ConsultationView text, SiteContext at)
+        {
+            var kind = words.Of(text.Profile.Kind);
+            var deadline = NorwegianDates.Local(text.Deadline) is { Hour: 23, Minute: 59 }
+                ? NorwegianDates.Day(text.Deadline, words, at.Now)
+                : NorwegianDates.DayAndTime(text.Deadline, words, at.Now);
+            var held = text.Profile.HeldAt is { } time ? $"{kind} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kind;
+            var isSubmitted = text.Response == ResponseState.Submitted;
+            return text.Profile.Kind switch
+            {
+                JointTextKind.OpEd when isSubmitted => kind,
+                JointTextKind.OpEd => $"{kind}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
+                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => held,
+                JointTextKind.OralHearing => $"{held}. {words.DeadlineToTakePart}: {deadline}",
+                _ => $"{words.Deadline} {deadline}",
+            };
+        }
+    }
+}

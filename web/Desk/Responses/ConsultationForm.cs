@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Updates;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The fields that describe a consultation, an oral hearing or an op-ed.</summary>
+internal static class ConsultationForm
+{
+    public static Form<ConsultationProfile> Of(DeskContext at, ConsultationView? stored, JointTextKind kind, NetworkChoice networks)
+    {
+        var words = at.Words;
+        var profile = stored?.Profile ?? new("", "", Reference: null, Documents: [], Questions: []) { Kind = kind };
+        var isOral = kind == JointTextKind.OralHearing;
+
+        // An oral hearing without a deadline of its own has its time as the deadline.
+        var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
+        var form = new Form<ConsultationProfile>(profile) { Version = stored?.Revision ?? 0, Stream = ("consultation", $"{stored?.Id}") }
+            .Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
+            .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
+            .Add(isOral ? Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with { IsRequired = profile.HeldAt is not null } : null)
+            .Add(Field.Date(words.For(kind).AskDeadline, "frist", deadline) with { IsRequired = !isOral });
+        if (kind != JointTextKind.OpEd)
+        {
+            form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
+                .Add(Field.For(ConsultationDocumentFields.Url, words.HearingAddress, "adresse", profile.Documents.FirstOrDefault()?.Url),
+                    (it, typed) => it with { Documents = [.. DocumentsIn(typed), .. it.Documents.Skip(1)] })
+                .Text(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
+        }
+
+        return form
+            .Folded(Form.Unplaced).Add(LabelFields.Network(at, networks, profile), (it, typed) => it with { Network = LabelFields.NetworkIn(typed) })
+            .Folded(at.Site.Words.Topics).Add(LabelFields.Topics(at, profile), (it, typed) => it with { Topics = LabelFields.TopicsIn(typed) });
+    }
+
+    private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest request) =>
+        request.Address("adresse") is { } address ? [new(request.At.Words.TheHearing, address)] : [];
+}

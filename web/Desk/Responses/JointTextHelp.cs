@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The help about changing parties, op-eds and oral hearings.</summary>
+internal static class JointTextHelp
+{
+    public static ImmutableArray<HelpTopic> Topics(DeskWords words)
+    {
+        var opEd = words.For(JointTextKind.OpEd);
+        var oral = words.For(JointTextKind.OralHearing);
+        return
+        [
+            new(words["Endre hvem som er med", "Endre kven som er med", "Change who takes part"],
+                words[
+                    $"Åpne **{words.TheseTakePart}**. Senteret som leder, kan velge **{words.AddParty}** eller **{words.HandOverLead}**.",
+                    $"Opne **{words.TheseTakePart}**. Senteret som leier, kan velje **{words.AddParty}** eller **{words.HandOverLead}**.",
+                    $"Open **{words.TheseTakePart}**. The lead centre can choose **{words.AddParty}** or **{words.HandOverLead}**."],
+                words[
+                    $"Ingen kan fjerne andre. En leder hos dere kan velge **{words.LeaveText}**.",
+                    $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
+                    $"Nobody can remove others. One of your leaders can choose **{words.LeaveText}**."]),
+            new(words[
+                    "Når to endrer de samme ordene",
+                    "Når to endrar dei same orda",
+                    "When two change the same words"],
+                words[
+                    $"Åpne delen, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
+                    $"Opne delen, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
+                    $"Open the section, look at your suggestion in the new text, and press **{words.RenewSuggestion}**."]),
+            new(words[
+                    "Skrive en kronikk sammen",
+                    "Skrive ein kronikk saman",
+                    "Write an op-ed together"],
+                words[
+                    $"Velg **{opEd.NewHearing}**. Skriv og signer som i et høringssvar. Hver ny del gir en mellomtittel.",
+                    $"Vel **{opEd.NewHearing}**. Skriv og signer som i eit høyringssvar. Kvar ny del gir ein mellomtittel.",
+                    $"Choose **{opEd.NewHearing}**. Write and sign as for a response. Each new section gives a subheading."],
+                words[
+                    $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
+                    $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",
+                    $"Send the Word file to the newspaper yourselves. The op-ed becomes public here when you choose **{opEd.Submit}**."]),
+            new(words[
+                    "Forberede en muntlig høring",
+                    "Førebu ei munnleg høyring",
+                    "Prepare for an oral hearing"],
+                words[
+                    $"Åpne høringen, eller velg **{oral.NewHearing}**. Dere må selv be om å få delta.",
+                    $"Opne høyringa, eller vel **{oral.NewHearing}**. De må sjølve be om å få delta.",
+                    $"Open the hearing, or choose **{oral.NewHearing}**. You have to ask to take part yourselves."],
+                words[
+                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}** før høringen.",
+                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}** før høyringa.",
+                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}** before the hearing."]),
+        ];
+    }
+}

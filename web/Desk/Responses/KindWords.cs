@@ -1,0 +1,235 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Waiting;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The desk's texts that differ between a response, an op-ed and an oral hearing.</summary>
+internal sealed class KindWords(DeskWords words, JointTextKind kind)
+{
+    public string NewHearing => Pick(
+        words.NewHearing,
+        words["Ny kronikk", "Ny kronikk", "New op-ed"],
+        words["Ny muntlig høring", "Ny munnleg høyring", "New oral hearing"]);
+
+    public string NewHearingLead => Pick(
+        words.NewHearingLead,
+        words[
+            "Skriv en kronikk sammen. Bare de som er med, ser den før den står på trykk.",
+            "Skriv ein kronikk saman. Berre dei som er med, ser han før han står på trykk.",
+            "Write an op-ed together. Only those who take part see it before it is printed."],
+        words[
+            "Skal dere i en muntlig høring? Bli enige om hva dere sier, og hvem som har ordet.",
+            "Skal de i ei munnleg høyring? Bli samde om kva de seier, og kven som har ordet.",
+            "Are you going to an oral hearing? Agree on what to say, and on who speaks."]);
+
+    public string CorrectHearing => Pick(
+        words.CorrectHearing,
+        words[
+            "Endre overskrift, avis eller tema",
+            "Endre overskrift, avis eller tema",
+            "Edit headline, newspaper or topics"],
+        words.CorrectHearing);
+
+    public string WhatIsItAbout => Pick(
+        words.WhatIsItAbout,
+        words["Overskrift", "Overskrift", "Headline"],
+        words.WhatIsItAbout);
+
+    public string WhoAsks => Pick(
+        words.WhoAsks,
+        words["Hvilken avis?", "Kva avis?", "Which newspaper?"],
+        words["Hvem holder høringen?", "Kven held høyringa?", "Who holds the hearing?"]);
+
+    public string AnswerTogether => Pick(
+        words.AnswerTogether,
+        words["Skriv sammen", "Skriv saman", "Write together"],
+        words[
+            "Forbered høringen sammen",
+            "Førebu høyringa saman",
+            "Prepare for the hearing together"]);
+
+    public string SendForSigners => Pick(
+        words.SendForSigners,
+        words[
+            "Bruk teksten for dem som har signert",
+            "Bruk teksten for dei som har signert",
+            "Use the text for those who have signed"],
+        words[
+            "Bruk notatet for dem som har signert",
+            "Bruk notatet for dei som har signert",
+            "Use the notes for those who have signed"]);
+
+    public string DoNotSend => Pick(
+        words.DoNotSend,
+        words["Ikke send kronikken", "Ikkje send kronikken", "Do not send the op-ed"],
+        words["Ikke bruk notatet", "Ikkje bruk notatet", "Do not use the notes"]);
+
+    public string AsLetter => Pick(
+        words.AsLetter,
+        words[
+            "Vis som manus, for utskrift eller PDF",
+            "Vis som manus, for utskrift eller PDF",
+            "Show the manuscript, for print or PDF"],
+        words[
+            "Vis notatet, for utskrift eller PDF",
+            "Vis notatet, for utskrift eller PDF",
+            "Show the notes, for print or PDF"]);
+
+    public string CentresSignNow => Pick(
+        words.CentresSignNow,
+        words[
+            "Når alle har svart, kan dere sende kronikken til avisen.",
+            "Når alle har svart, kan de sende kronikken til avisa.",
+            "When all have answered, you can send the op-ed to the newspaper."],
+        words[
+            "Når alle har svart, kan dere gjøre notatet ferdig.",
+            "Når alle har svart, kan de gjere notatet ferdig.",
+            "When all have answered, you can finish the notes."]);
+
+    public string EnoughSigned => Pick(
+        words.EnoughSigned,
+        words[
+            "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
+            "De kan vente på fleire, eller avslutte signeringa no. Kronikken nemner berre dei som har signert.",
+            "You can wait for more, or end the signing now. The op-ed names only those who have signed."],
+        words.EnoughSigned);
+
+    public string SubmittingMeans => Pick(
+        words.SubmittingMeans,
+        words[
+            "Send fila til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
+            "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
+            "Send the file to the newspaper yourselves. Come back and say so when the op-ed is printed. It then becomes public here too."],
+        words[
+            "Når du trykker, blir notatet offentlig på nettstedet, med navnene på dem som har signert. Gjør det før høringen begynner.",
+            "Når du trykkjer, blir notatet offentleg på nettstaden, med namna på dei som har signert. Gjer det før høyringa byrjar.",
+            "This makes the notes public on the site, with the names of those who have signed. Do it before the hearing begins."]);
+
+    public string WhomToAsk => Pick(
+        words.WhomToAsk,
+        words.WhomToAsk,
+        words[
+            "Hvem kan de spørre? Det står i notatet, som blir offentlig",
+            "Kven kan dei spørje? Det står i notatet, som blir offentleg",
+            "Who can they contact? This goes in the notes, which become public"]);
+
+    public string Submit => Pick(
+        words.Submit,
+        words["Kronikken står på trykk", "Kronikken står på trykk", "The op-ed is printed"],
+        words["Lag det ferdige notatet", "Lag det ferdige notatet", "Finish the notes"]);
+
+    public string FileToSend => Pick(
+        words.FileToSend,
+        words.AsWordFile,
+        words.AsWordFile);
+
+    public string Receipt => Pick(
+        words.Receipt,
+        words["Lenke og resultat", "Lenke og resultat", "Link and outcome"],
+        words["Etter høringen", "Etter høyringa", "After the hearing"]);
+
+    public string PublishedAt => Pick(
+        words.PublishedAt,
+        words[
+            "Lenke til kronikken i avisen, hvis den finnes",
+            "Lenke til kronikken i avisa, om ho finst",
+            "Link to the op-ed in the newspaper, if there is one"],
+        words[
+            "Lenke til opptak eller referat",
+            "Lenke til opptak eller referat",
+            "Link to a recording or minutes"]);
+
+    public string GiveUp => Pick(
+        words.GiveUp,
+        words["Legg bort kronikken", "Legg bort kronikken", "Put the op-ed aside"],
+        words["Ikke delta likevel", "Ikkje delta likevel", "Do not take part after all"]);
+
+    public string AskDeadline => Pick(
+        words["Frist", "Frist", "Deadline"],
+        words[
+            "Når vil dere være ferdige?",
+            "Når vil de vere ferdige?",
+            "When do you want it to be ready?"],
+        words[
+            "Frist for å be om å delta, hvis det er en",
+            "Frist for å be om å delta, om det er ein",
+            "Deadline for asking to take part, if there is one"]);
+
+    /// <summary>The titles of the sections that a text without questions begins with.</summary>
+    public ImmutableArray<string> FirstSections => kind switch
+    {
+        JointTextKind.OpEd => [words["Kronikken", "Kronikken", "The op-ed"]],
+        JointTextKind.OralHearing =>
+        [
+            words["Dette vil vi si", "Dette vil vi seie", "What we will say"],
+            words["Dette ber vi om", "Dette ber vi om", "What we ask for"],
+        ],
+        _ => [words.FirstSection],
+    };
+
+    public string StateOf(ResponseState state) => (kind, state) switch
+    {
+        (JointTextKind.OpEd, ResponseState.Ready) => words[
+            "Kronikken kan sendes til avisen.",
+            "Kronikken kan sendast til avisa.",
+            "The op-ed can be sent to the newspaper."],
+        (JointTextKind.OpEd, ResponseState.Submitted) => words[
+            "Kronikken er trykt og offentlig.",
+            "Kronikken er trykt og offentleg.",
+            "The op-ed is printed and public."],
+        (JointTextKind.OpEd, ResponseState.Abandoned) => words[
+            "Kronikken er lagt bort.",
+            "Kronikken er lagd bort.",
+            "The op-ed was put aside."],
+        (JointTextKind.OralHearing, ResponseState.Ready) => words[
+            "Dere er enige om notatet.",
+            "De er samde om notatet.",
+            "You have agreed on the notes."],
+        (JointTextKind.OralHearing, ResponseState.Submitted) => words[
+            "Notatet er ferdig og offentlig.",
+            "Notatet er ferdig og offentleg.",
+            "The notes are finished and public."],
+        (JointTextKind.OralHearing, ResponseState.Abandoned) => words[
+            "Det blir ikke noe felles notat.",
+            "Det blir ikkje noko felles notat.",
+            "There will be no joint notes."],
+        _ => words.StateOf(state),
+    };
+
+    public string TaskOf(string type) => (kind, type) switch
+    {
+        (JointTextKind.OpEd, WaitingTypes.Hearing) => words[
+            "Velg hvem som skriver kronikken",
+            "Vel kven som skriv kronikken",
+            "Choose who writes the op-ed"],
+        (JointTextKind.OpEd, WaitingTypes.Section) => words["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
+        (JointTextKind.OpEd, WaitingTypes.Signature) => words["Signer kronikken", "Signer kronikken", "Sign the op-ed"],
+        (JointTextKind.OpEd, WaitingTypes.Submission) => words[
+            "Send kronikken til avisen, og si fra når den er trykt",
+            "Send kronikken til avisa, og sei frå når han er trykt",
+            "Send the op-ed to the newspaper, and say when it is printed"],
+        (JointTextKind.OralHearing, WaitingTypes.Hearing) => words[
+            "Vil dere delta i denne muntlige høringen?",
+            "Vil de delta i denne munnlege høyringa?",
+            "Will you take part in this oral hearing?"],
+        (JointTextKind.OralHearing, WaitingTypes.Section) => words[
+            "Skriv på notatet til høringen",
+            "Skriv på notatet til høyringa",
+            "Help write the notes for the hearing"],
+        (JointTextKind.OralHearing, WaitingTypes.Signature) => words[
+            "Signer notatet til høringen",
+            "Signer notatet til høyringa",
+            "Sign the notes for the hearing"],
+        (JointTextKind.OralHearing, WaitingTypes.Submission) => Submit,
+        _ => words.TaskOf(type),
+    };
+
+    private string Pick(string response, string opEd, string oralHearing) => kind switch
+    {
+        JointTextKind.OpEd => opEd,
+        JointTextKind.OralHearing => oralHearing,
+        _ => response,
+    };
+}

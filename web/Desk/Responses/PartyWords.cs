@@ -1,0 +1,54 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The texts about who takes part in a joint text.</summary>
+internal static class PartyWords
+{
+    extension(DeskWords words)
+    {
+        public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "leads the work"];
+        public string WhoElseTakesPart => words[
+            "Hvem skal også være med?",
+            "Kven skal òg vere med?",
+            "Who else should take part?"];
+        public string ChooseParty => words["Velg en organisasjon", "Vel ein organisasjon", "Choose an organisation"];
+        public string AddParty => words["Ta med", "Ta med", "Add them"];
+        public string CanAddLater => words[
+            "Dere kan ta med flere senere.",
+            "De kan ta med fleire seinare.",
+            "You can add others later."];
+        public string WhoLeadsInstead => words[
+            "Skal et annet senter lede arbeidet?",
+            "Skal eit anna senter leie arbeidet?",
+            "Should another centre lead the work?"];
+        public string HandOverLead => words["Gi fra oss ledelsen", "Gi frå oss leiinga", "Hand over the lead"];
+        public string WantToLeaveText => words["Vil dere trekke dere?", "Vil de trekkje dykk?", "Do you want to leave?"];
+        public string LeavingTextMeans => words[
+            "Da gjelder ikke signaturen deres, og dere ser ikke teksten lenger. Det dere har skrevet, blir stående.",
+            "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
+            "Your signature then no longer counts, and you no longer see the text. What you have written stays."];
+        public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "We are leaving"];
+        public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Who speaks?"];
+        public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
+        public string SignaturesNeeded(int count) => words[
+            $"Minst {count} må signere. Tallet er det samme om noen kommer til eller trekker seg.",
+            $"Minst {count} må signere. Talet er det same om nokon kjem til eller trekkjer seg.",
+            $"At least {count} must sign. The number stays the same when someone joins or leaves."];
+        public string QuorumIsOutOfReach => words[
+            "Noen har trukket seg, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
+            "Nokon har trekt seg, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
+            "Someone has left, so you cannot get all the signatures that you agreed on. The lead centre can add others."];
+
+        public string PartyChanged(PartyChangeKind change, string name) => change switch
+        {
+            PartyChangeKind.Added => words[$"{name} er med nå.", $"{name} er med no.", $"{name} has joined."],
+            PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has left."],
+            _ => words[
+                $"{name} leder arbeidet nå.",
+                $"{name} leier arbeidet no.",
+                $"{name} leads the work now."],
+        };
+    }
+}
