@@ -54,9 +54,9 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     {
         EntryJoined it => Statement.Of($"""
             INSERT INTO feed_row (id, version, count, last_entry, members_of)
-            VALUES ({happened.Id}, {happened.Version}, 1, {it.At}, {new FeedId(happened.Id).MembersOf?.Value})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + 1, last_entry = excluded.last_entry
-            """),
+            VALUES ({happened.Id}, {happened.Version}, {1L}, {it.At}, {new FeedId(happened.Id).MembersOf?.Value})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
+            """) with { Increment = 2 },
         EntryLeft => Statement.Of($"UPDATE feed_row SET version = {happened.Version}, count = count - 1 WHERE id = {happened.Id}"),
         _ => Statement.Of($"UPDATE feed_row SET version = {happened.Version} WHERE id = {happened.Id}"),
     };

@@ -73,6 +73,12 @@ internal sealed partial class UpdateGrain
             (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source), Clock.Now()),
             AppendExtras.None with { Texts = stored, BeginsStream = true }, cancellation);
         await alt.Announce(outcome.Succeeded);
+        if (outcome is { Replayed: false, Value.State: UpdateState.Published })
+        {
+            // Feeds show it from the read model. Kept for a minute, it would only make garbage collection expensive.
+            DeactivateOnIdle();
+        }
+
         return outcome;
     }
 

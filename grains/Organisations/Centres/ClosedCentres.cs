@@ -8,6 +8,8 @@ namespace NetworkBackend.Centres;
 /// <summary>A closed centre begins and joins nothing. It can still correct, end and leave what it has.</summary>
 internal static class ClosedCentres
 {
+    private const int MostAskedInMemory = 8;
+
     /// <summary>True if the centre is closed; false for one that does not exist.</summary>
     public static Task<bool> IsClosed(this IGrainFactory grains, OrganisationId centre, CancellationToken cancellation) =>
         grains.Centre(centre).IsClosed(cancellation);
@@ -24,8 +26,8 @@ internal static class ClosedCentres
             _ when by is { IsOperator: true, Key: null, Person: null } => [],
             [] => [],
 
-            // The usual case needs no round trip to the database. For several, one query is cheaper than activating them all.
-            [var only] => await grains.IsClosed(only, cancellation) ? named : [],
+            // The usual case needs no round trip to the database. For many, one query is cheaper than activating them all.
+            { Length: <= MostAskedInMemory } => await AskEach(grains, named, cancellation),
             _ => await grains.CentreQueries.Closed(named, cancellation),
         };
     }
@@ -43,5 +45,12 @@ internal static class ClosedCentres
             Detail = $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
                 + "Leave them out, or ask an operator to open them again.",
         };
+    }
+
+    private static async Task<ImmutableArray<OrganisationId>> AskEach(
+        IGrainFactory grains, ImmutableArray<OrganisationId> centres, CancellationToken cancellation)
+    {
+        var areClosed = await Task.WhenAll(centres.Select(it => grains.IsClosed(it, cancellation)));
+        return [.. centres.Where((_, index) => areClosed[index])];
     }
 }

@@ -20,6 +20,12 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
     /// <summary>True for upserts that overwrite a whole row, whose key is the first value. An append runs only the last one for each row.</summary>
     public bool IsWhole { get; init; }
 
+    /// <summary>
+    /// For upserts that add to a count, and whose key is the first value: the index of the <c>long</c> that they add. A
+    /// commit runs only the last one for each row, with the sum.
+    /// </summary>
+    public int? Increment { get; init; }
+
     /// <summary>Turns each interpolated value into a parameter, never into SQL text.</summary>
     public static Statement Of(FormattableString sql, string? rule = null) => new(Texts.GetValue(sql.Format, _ => Text(sql)), [.. sql.GetArguments()], rule);
 

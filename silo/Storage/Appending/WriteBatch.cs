@@ -34,5 +34,11 @@ internal sealed class WriteBatch
 
     /// <summary>Commands first, so that a repeated command is detected before anything else; then the rows that others refer to; then the rest.</summary>
     public List<BatchStatement> Steps(IInserts inserts) =>
-        [.. inserts.Commands(Commands), .. inserts.Texts(Texts), .. inserts.Events(Events), .. inserts.Rows(Rows), .. inserts.Messages(Messages)];
+    [
+        .. inserts.Commands(Commands),
+        .. inserts.Texts(Texts),
+        .. inserts.Events(Events),
+        .. inserts.Rows(Increments.Summed(Rows)),
+        .. inserts.Messages(Messages),
+    ];
 }

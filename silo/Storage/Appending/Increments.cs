@@ -1,0 +1,55 @@
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage.Appending;
+
+/// <summary>Writes a counted row once for a commit, however many of its items add to it. Pure.</summary>
+internal static class Increments
+{
+    /// <summary>The same statements, with each increment folded into the one before it unless another uses the table between them.</summary>
+    public static List<BatchStatement> Summed(IReadOnlyList<BatchStatement> statements)
+    {
+        List<BatchStatement> result = new(statements.Count);
+        Dictionary<object, int> indexOfKey = [];
+        StatementText? counting = null;
+        foreach (var next in statements)
+        {
+            var (sql, values, _) = next.Statement;
+            var text = StatementText.Of(sql);
+            if (next.Statement.Increment is not { } place)
+            {
+                counting = counting is not null && text.Concerns(counting.Inserted!.Table) ? null : counting;
+                result.Add(next);
+                continue;
+            }
+
+            if (text != counting)
+            {
+                indexOfKey.Clear();
+                counting = text;
+            }
+
+            if (indexOfKey.TryGetValue(values[0]!, out var index))
+            {
+                result[index] = Sum(result[index], next, place);
+            }
+            else
+            {
+                indexOfKey[values[0]!] = result.Count;
+                result.Add(next);
+            }
+        }
+
+        return result;
+    }
+
+    private static BatchStatement Sum(BatchStatement earlier, BatchStatement later, int place)
+    {
+        var values = later.Statement.Values;
+        var sum = (long)earlier.Statement.Values[place]! + (long)values[place]!;
+        return later with
+        {
+            Item = earlier.Item == later.Item ? later.Item : null,
+            Statement = later.Statement with { Values = values.SetItem(place, sum) },
+        };
+    }
+}
