@@ -22,7 +22,7 @@ internal sealed record GatewayOptions
     /// <summary>
     /// Registrations for activities that an IP address may make in a minute without a key; 0 for no limit. A whole centre can share one IP address.
     /// </summary>
-    public int SignUpsPerMinute { get; init; } = 60;
+    public int SignUpsPerMinute { get; init; } = 300;
 
     /// <summary>
     /// Requests that run at once, without cached feed pages and the time to receive a body or send a response; 0 for no limit. Further requests wait.

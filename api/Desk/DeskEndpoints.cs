@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.Features;
@@ -11,7 +12,6 @@ using NetworkBackend.Api.Pictures;
 using NetworkBackend.Callers;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Pasting;
 
 namespace NetworkBackend.Api.Desk;
 
@@ -41,24 +41,20 @@ internal static partial class DeskEndpoints
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasCode);
         var request = http.Request;
-        if (page.Name == DeskPages.SignUpName && http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.SignUp) is > 0 and var wait)
-        {
-            await GatewayProblems.TooMany(wait).ExecuteAsync(http);
-            return;
-        }
-
         var (form, problem) = !HttpMethods.IsPost(request.Method) ? (FormCollection.Empty, null)
             : page.TakesFiles && request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true
                 && DeskSessionMiddleware.OrganisationIn(request) is { } organisation && CallerOf(http) is var editor && editor.MayEditFor(organisation)
                 ? await FormWithFiles.Read(http, editor, organisation, LargestForm)
-            : await ReadForm(http);
+            : await ReadForm(http, page.Least == Role.None ? BodyReader.Largest : LargestForm);
         if (problem is not null)
         {
             await problem.ExecuteAsync(http);
             return;
         }
 
-        form = EditedTexts.Applied(form);
+        var wait = page.CountsAsSignUp?.Invoke(form) == true
+            ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.SignUp)
+            : 0;
         var language = LanguageCookie.Read(request);
         var services = http.RequestServices;
         var answer = await services.GetRequiredService<DeskPages>().Answer(
@@ -78,8 +74,14 @@ internal static partial class DeskEndpoints
                 request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
                 request.Query,
                 request.Headers.UserAgent.ToString(),
-                SessionCookies.All(request)) { HasOpened = request.Cookies.ContainsKey(OpenedCookie) },
+                SessionCookies.All(request)) { HasOpened = request.Cookies.ContainsKey(OpenedCookie), IsOverLimit = wait > 0 },
             HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted); // a double click aborts the first one
+        if (wait > 0 && answer.Page is not null)
+        {
+            http.Response.Headers.RetryAfter = wait.ToString(CultureInfo.InvariantCulture);
+            answer = answer with { Status = StatusCodes.Status429TooManyRequests };
+        }
+
         await Write(http, answer);
     }
 
@@ -90,14 +92,14 @@ internal static partial class DeskEndpoints
     private static partial Regex BeyondAscii();
 
     /// <summary>Reads the form into memory, within the limits for request bodies.</summary>
-    private static async Task<(IFormCollection Form, Problem? Problem)> ReadForm(HttpContext http)
+    private static async Task<(IFormCollection Form, Problem? Problem)> ReadForm(HttpContext http, int largest)
     {
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
-            limit.MaxRequestBodySize = LargestForm;
+            limit.MaxRequestBodySize = largest;
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, it => it.HasFormContentType, GatewayProblems.MediaType, LargestForm);
+        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, it => it.HasFormContentType, GatewayProblems.MediaType, largest);
         http.Request.Body = new MemoryStream(bytes);
         try
         {

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Texts;
 
@@ -133,7 +135,9 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             Url: null,
             Funding: it.Funding,
             Topics: [.. it.Topics ?? []],
-            Partners: [.. (it.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role))]);
+            Partners: [.. (it.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role))],
+            Location: it.Place is null ? null : Location.Elsewhere,
+            Access: OfferingAccess.SignUp);
     }
 
     /// <summary>From 9:00 to 16:00 on a future working day, or the known period of a past activity.</summary>

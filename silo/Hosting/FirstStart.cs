@@ -24,6 +24,8 @@ internal sealed class FirstStart(
     {
         await (await retry.Run(firstOperator.IsIssued, cancellation) ? retry.Run(firstOperator.Ensure, cancellation) : SetUp(loadDemo, cancellation));
 
+        await retry.Run(grains.HouseWatch.Start, cancellation);
+
         // Last: a start that may still be refused must not call other servers.
         await Run([grains.Poller.Start, grains.Mailer.Start, grains.HearingWatch.Start, grains.Hub.Start, grains.Dispatcher.Start], cancellation);
         return new(

@@ -95,7 +95,6 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             return page with { RightUntil = DateTimeOffset.MinValue };
         }
 
-        // Nobody can sign up from the beginning on.
-        return activity.Starts is { } starts && starts > at.Now && !(page.RightUntil < starts) ? page with { RightUntil = starts } : page;
+        return activity.SignUpCloses is { } closes && closes > at.Now && !(page.RightUntil < closes) ? page with { RightUntil = closes } : page;
     }
 }

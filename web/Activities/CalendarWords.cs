@@ -52,7 +52,20 @@ internal static class CalendarWords
             "kept for people from the organisers"];
         public string WaitingList => words["på venteliste", "på venteliste", "on the waiting list"];
         public string AsManyAsCome => words["plass til alle", "plass til alle", "room for everyone"];
-        public string AddToCalendar => words["Legg til i kalenderen", "Legg til i kalenderen", "Add to your calendar"];
+        public string Subscribe => words["Abonner i kalenderen", "Abonner i kalenderen", "Subscribe in your calendar"];
+        public string SubscriptionMeans => words[
+            "Et abonnement får med endringer, men kan ligge et døgn etter.",
+            "Eit abonnement får med endringar, men kan liggje eit døgn etter.",
+            "A subscription picks up changes, but can be a day late."];
+        public string DownloadCalendarFile => words["Last ned som fil", "Last ned som fil", "Download as a file"];
+        public string FileIsNotUpdated => words[
+            "En fil blir ikke oppdatert hvis noe blir flyttet eller avlyst.",
+            "Ei fil blir ikkje oppdatert om noko blir flytta eller avlyst.",
+            "A file is not updated if something is moved or cancelled."];
+        public string LastDayToSignUp => words["Påmeldingsfrist", "Påmeldingsfrist", "Last day to sign up"];
+        public string SignUpAt => words["Meld deg på hos", "Meld deg på hos", "Sign up at"];
+        public string LostYourLink => words["Mistet lenken?", "Mista lenka?", "Lost your link?"];
+        public string AlreadySignedUp => words["Allerede påmeldt", "Alt påmeld", "Already signed up"];
         public string MoreAbout => words["Mer om dette hos", "Meir om dette hos", "More about this at"];
         public string SignUpIfYouLike => words["Meld deg på hvis du vil", "Meld deg på om du vil", "Sign up if you like"];
         public string SignUpHere => words["Meld deg på", "Meld deg på", "Sign up"];

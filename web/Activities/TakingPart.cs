@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -14,6 +15,14 @@ internal static class TakingPart
         public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett", "Online, wherever you are"];
         public string UnderWay => words["pågår", "i gang", "under way"];
         public string Until => words["til", "til", "until"];
+
+        /// <summary>Where somebody has to go, with the street if it is known; null if nothing is.</summary>
+        public string? WhereTo(OccurrencePlace place) => (place.Line ?? place.Town, place.IsOnline) switch
+        {
+            (null, true) => words.Online,
+            ({ } line, true) => $"{line}, {words.AlsoOnline}",
+            var (line, _) => line,
+        };
 
         /// <summary>When it is, with all its days; null if only a period is known.</summary>
         public string? TimesOf(ActivityView it, DateTimeOffset now) =>
@@ -37,7 +46,8 @@ internal static class TakingPart
                 ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.DayAndTime(was, words, now)}." : null;
 
         /// <summary>How many seats are left, e.g. "4 plasser igjen"; null if there is no limit.</summary>
-        public string? SeatsLeft(ActivityView it) => it.Pools.IsEmpty || it.Pools.Any(pool => pool.Capacity is null) ? null
+        public string? SeatsLeft(ActivityView it) =>
+            it.Profile.SignUpUrl is not null || it.Pools.IsEmpty || it.Pools.Any(pool => pool.Capacity is null) ? null
             : it.Pools.Sum(FreeIn) is var left && left == 1
                 ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
             : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
@@ -51,11 +61,24 @@ internal static class TakingPart
     /// </summary>
     public static string? PlaceOf(ActivityView it, SiteContext at, OrganisationId? here = null)
     {
+        if (it.Profile.Location is { } location)
+        {
+            return location.Centre is { } house && house != here ? at.InHouse(house, it.Profile.Place) : it.Profile.Place;
+        }
+
         var town = at.Centres.FirstOrDefault(centre => centre.Id == it.Owner)?.Profile.Place;
         var place = it.Profile.Place ?? town;
         return !string.Equals(place, town, StringComparison.OrdinalIgnoreCase) ? place
             : it.Owner == here ? null
             : place is null || at.NameOf(it.Owner).Contains(place, StringComparison.OrdinalIgnoreCase) ? at.NameOf(it.Owner)
             : $"{at.NameOf(it.Owner)}, {place}";
+    }
+
+    /// <summary>A centre's name with a room and its town, e.g. "Sagatun Recovery, Storstua, Hamar".</summary>
+    public static string InHouse(this SiteContext at, OrganisationId centre, string? room)
+    {
+        var line = room is null ? at.NameOf(centre) : $"{at.NameOf(centre)}, {room}";
+        var town = at.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Place;
+        return town is null || line.Contains(town, StringComparison.OrdinalIgnoreCase) ? line : $"{line}, {town}";
     }
 }

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Pasting;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.SignIn;
@@ -19,9 +20,6 @@ internal sealed class DeskPages(
     IEnumerable<IDeskSection> sections, IGrainFactory grains, PageRenderer renderer, SiteDirectory directory, SignInPages signIn, UnsavedForms unsaved,
     PictureUploads pictures, PersonalDataGate gate) : ISingleton
 {
-    /// <summary>The name of the public registration form, which has its own rate limit.</summary>
-    public const string SignUpName = "signUp";
-
     private readonly ConcurrentDictionary<string, Lazy<Task<DeskResponse>>> underWay = new();
 
     /// <summary>All pages and forms.</summary>
@@ -63,6 +61,13 @@ internal sealed class DeskPages(
             ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least) : it.By.Role >= page.Least);
         if (may && (it.At.Organisation is { } named ? it.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))
         {
+            // Only staff have editors, and converting their texts is much work.
+            if ((page.Least == Role.None ? it.Form : EditedTexts.Applied(it.Form)) is not { } form)
+            {
+                return await NotSaved(it.With(it.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
+            }
+
+            it = it with { At = it.At with { Form = form } };
             if (!page.NeedsRecentSignIn || !it.By.IsOldSession)
             {
                 return await Do(page, it, cancellation);

@@ -54,7 +54,7 @@ public sealed record DayEntry(string Address, string Title, string Language)
 
     /// <summary>With the name of its centre instead, people would go there.</summary>
     private static string? AwayFromCentre(OccurrencePlace place) => InOneLine(
-        place.Venue, place.Address, place.Town is { } town && place.Address!.Contains(town, StringComparison.OrdinalIgnoreCase) ? null : place.Town);
+        place.Venue, place.Address, place.Town is { } town && place.Address?.Contains(town, StringComparison.OrdinalIgnoreCase) == true ? null : place.Town);
 
     private static string? InOneLine(params string?[] parts) =>
         string.Join(", ", parts.Where(it => !string.IsNullOrEmpty(it))) is { Length: > 0 } line ? line : null;

@@ -1,6 +1,7 @@
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
 
@@ -32,6 +33,11 @@ internal static class OfferingsOnPages
         {
             var way = place.Venue ?? at.Words.OnlineOrByTelephone;
             return it.Owner == here ? way : $"{centre}, {way}";
+        }
+
+        if (place.Location?.Centre is { } host && host != it.Owner)
+        {
+            return at.InHouse(host, place.Venue);
         }
 
         var isAtHome = town.Equals(at.Centres.FirstOrDefault(other => other.Id == it.Owner)?.Profile.Place, StringComparison.OrdinalIgnoreCase);

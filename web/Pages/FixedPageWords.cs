@@ -13,7 +13,7 @@ internal static class FixedPageWords
 
             ## Når du melder deg på noe
 
-            Vi lagrer navnet ditt, e-postadressen eller telefonnummeret, hvilket språk du brukte, og det du selv skriver til oss. Bare de som arrangerer, ser det. Det slettes etterpå, vanligvis etter 90 dager.
+            Vi lagrer navnet ditt, e-postadressen eller telefonnummeret, hvilket språk du brukte, og det du selv skriver til oss. De som arrangerer, ser det, og de som drifter nettstedet, har tilgang. De som tar imot i døra, ser bare navnet. Har andre meldt deg på, ser de det de selv sendte inn, og om du har plass og møtte. Alle som får lenken din, kan åpne siden din. Det slettes etterpå, vanligvis etter 90 dager.
 
             At du kommer til et senter, kan si noe om helsen din. Vi lagrer det bare fordi du selv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I loven heter det samtykke (personvernforordningen artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
@@ -40,7 +40,7 @@ internal static class FixedPageWords
 
             ## Når du melder deg på noko
 
-            Vi lagrar namnet ditt, e-postadressa eller telefonnummeret, kva språk du brukte, og det du sjølv skriv til oss. Berre dei som arrangerer, ser det. Det blir sletta etterpå, vanlegvis etter 90 dagar.
+            Vi lagrar namnet ditt, e-postadressa eller telefonnummeret, kva språk du brukte, og det du sjølv skriv til oss. Dei som arrangerer, ser det, og dei som driftar nettstaden, har tilgang. Dei som tek imot i døra, ser berre namnet. Har andre meldt deg på, ser dei det dei sjølve sende inn, og om du har plass og møtte. Alle som får lenka di, kan opne sida di. Det blir sletta etterpå, vanlegvis etter 90 dagar.
 
             At du kjem til eit senter, kan seie noko om helsa di. Vi lagrar det berre fordi du sjølv har meldt deg på, og så lenge du vil. Du kan melde deg av eller be oss slette det når som helst. I lova heiter det samtykke (personvernforordninga artikkel 6 nr. 1 a og artikkel 9 nr. 2 a).
 
@@ -67,7 +67,7 @@ internal static class FixedPageWords
 
             ## When you sign up for something
 
-            We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. Only the organisers see it. It is erased afterwards, usually after 90 days.
+            We store your name, your e-mail address or phone number, the language that you signed up in, and what you write to us. The organisers see it, and those who run the site have access. Those who meet people at the door see only your name. If others signed you up, they see what they sent, and whether you have a seat and came. Anyone who gets your link can open your page. It is erased afterwards, usually after 90 days.
 
             That you come to a centre may say something about your health. We store it only because you signed up, and only for as long as you wish. You can cancel, or ask us to erase it, at any time. The law calls this consent (GDPR Article 6(1)(a) and Article 9(2)(a)).
 

@@ -15,8 +15,8 @@ internal static class ActivityApiRules
         """);
 
     public static ApiRule Cancelling => new([ActivityOperations.CancelRegistration], """
-        A registration can be cancelled until the activity starts. A person who cancels and then registers again does
-        not get their old position back.
+        A registration can be cancelled until the activity starts, or while days of a course remain. The days that the
+        person attended are kept. A person who cancels and then registers again does not get their old position back.
         """);
 
     public static ApiRule Certificates => new(
@@ -53,6 +53,18 @@ internal static class ActivityApiRules
         is corrected (`409 registration.group_full`).
         """);
 
+    public static ApiRule Location => new(
+        [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+        """
+        **Place and access.** A change keeps `location`, `access`, `price`, `signUpUrl` and `signUpUntil` if it omits
+        them. But if you change only `place`, to another street or town, the activity leaves its house. Without
+        `location`, an activity is in a house if its place has an organiser's street address, or in the owner's if it
+        has no place. A place that the server does not recognise gets no map.
+
+        Public sign-up closes at the first start. With `signUpUntil`, it closes at the end of that day, or when the last
+        day of the activity starts if that is earlier.
+        """);
+
     public static ApiRule Mode => new([ActivityOperations.ChooseMode], """
         A participant who is waiting moves to the end of the other mode's waiting list. A participant who has a seat can
         change only if the other mode has a free one.
@@ -60,9 +72,10 @@ internal static class ActivityApiRules
 
     public static ApiRule Offers => new([ActivityOperations.Register, ActivityOperations.AcceptOffer], """
         Vacant seats go to the first person on the waiting list whose party fits. The seats are `offered` for
-        `offerHours`, but never beyond the start of the activity. The participant takes them with `…/accept`; if the
-        offer expires, the registration is cancelled. With `offerHours: 0`, seats are assigned immediately. A party that
-        is too large for the free seats is skipped at most `mostPasses` times; after that, free seats are kept for it.
+        `offerHours`, but never beyond the start of the activity, or of the next day of a course. The participant takes
+        them with `…/accept`; if the offer expires, the registration is cancelled. With `offerHours: 0`, seats are
+        assigned immediately. A party that is too large for the free seats is skipped at most `mostPasses` times; after
+        that, free seats are kept for it.
         """);
 
     public static ApiRule Own => new([ActivityOperations.ListOwnRegistrations], """
@@ -104,6 +117,10 @@ internal static class ActivityApiRules
           seat. Their deadline, `chooseUntil`, is `choiceDays` after the change, or the start of the activity if that is
           earlier. Participants who do not answer keep their place. If you send `unanswered: release` with the change,
           their registrations are cancelled at the deadline.
+
+        If a course is under way, `starts` is the new start of its next day, and the later days move with it. `days`
+        moves or drops single days of the programme instead. A day that has begun cannot be moved or dropped
+        (`activity.day_was_held`).
 
         To correct the `reason` for the latest change, send `POST …/shape` again with only the same `to` (the new format
         or state) and the new `reason`. Nobody is notified.

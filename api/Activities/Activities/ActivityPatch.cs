@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
+using NetworkBackend.Api.Weekly;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
@@ -105,6 +107,19 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// <summary>True to erase all earlier texts permanently, as a redaction does. Texts can then be corrected after it was held, too.</summary>
     public bool? EraseEarlier { get; init; }
 
+    /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
+    public LocationRecord? Location { get; init; }
+
+    /// <summary>How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.</summary>
+    public OfferingAccess? Access { get; init; }
+
+    /// <summary>The last day for signing up. With an empty string, sign-up closes at the first start again.</summary>
+    [DayOrEmpty]
+    public string? SignUpUntil { get; init; }
+
+    /// <summary>True if <c>place</c> is the same place in a new spelling, so that participants are not told of it.</summary>
+    public bool? PlaceCorrection { get; init; }
+
     public ActivityChange ToChange() => new(
         Profile?.ToProfile(), Starts is null && Ends is null && Period is null ? null : Times.Of(Starts, Ends, Period),
         Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null, Organisers, Pools?.ToPlan(), null)
@@ -112,7 +127,10 @@ internal sealed partial record ActivityPatch : IMergePatch
         Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome,
         Fields = new(
             Kind, Language, Network, Funding, Topics, Partners is { } all ? [.. all.Select(it => it.ToPartner())] : null,
-            Picture is null ? null : new(Picture), Offering, Questions, ChangedTexts()),
+            Picture is null ? null : new(Picture), Offering, Questions, ChangedTexts(), Location?.ToLocation(), Access),
+        SignUpUntil = DayAttribute.Read(SignUpUntil),
+        RemovesSignUpUntil = SignUpUntil is "",
+        IsPlaceCorrection = PlaceCorrection is true,
         ErasesEarlier = EraseEarlier is true,
         RuleFields = Rules?.ToFields(),
         KeptShares = Pools?.KeptShares() ?? [],

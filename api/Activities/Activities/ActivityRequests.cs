@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using NetworkBackend.Activities;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Writes;
@@ -184,6 +185,12 @@ internal partial record ProfileRecord
     [MaxLength(3), Distinct]
     public ImmutableArray<SignUpQuestion>? Questions { get; init; }
 
+    /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
+    public LocationRecord? Location { get; init; }
+
+    /// <summary>How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.</summary>
+    public OfferingAccess? Access { get; init; }
+
     public ActivityProfile ToProfile() => AddTextsTo(new(
         Kind: Kind,
         Title: Title,
@@ -198,7 +205,9 @@ internal partial record ProfileRecord
         Partners: [.. Partners.Select(it => it.ToPartner())],
         Picture: Picture is null ? null : new(Picture),
         Offering: Offering,
-        Questions: Questions));
+        Questions: Questions,
+        Location: Location?.ToLocation(),
+        Access: Access));
 }
 
 /// <summary>A new activity. Give its start and end, or a period if they are not known yet.</summary>
@@ -247,12 +256,15 @@ internal sealed record ActivityRequest : ProfileRecord
     [StringLength(NewActivityLimits.Welcome, MinimumLength = 1)]
     public string? Welcome { get; init; }
 
+    /// <summary>The last day for signing up. Without it, sign-up closes at the first start.</summary>
+    public DateOnly? SignUpUntil { get; init; }
+
     public NewActivity ToActivity() => new(
         Owner, ToProfile(), Format, Times.Of(Starts, Ends, Period), [.. Programme.Select(it => it.ToSession())], Organisers,
         Pools.ToPlan(),
         Rules?.ToRules() ?? SeatRules.Usual)
     {
-        Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome,
+        Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome, SignUpUntil = SignUpUntil,
     };
 }
 
@@ -319,7 +331,7 @@ internal sealed record ShapeRequest
     /// <summary>The seats online. Omit it to keep them, or for no limit if there were none.</summary>
     public PoolRequest? Digital { get; init; }
 
-    /// <summary>The new start. Omit it to keep the schedule.</summary>
+    /// <summary>The new start, of a course under way that of its next day. Omit it to keep the schedule.</summary>
     [TimeInNorway]
     public string? Starts { get; init; }
 
@@ -334,9 +346,34 @@ internal sealed record ShapeRequest
     [StringLength(ShapeChangeLimits.Reason, MinimumLength = 1)]
     public required string Reason { get; init; }
 
-    public ShapeChange ToChange() =>
-        new(To, Physical?.ToPlan(), Digital?.ToPlan(), Times.Moment(Starts), Times.Moment(Ends), Unanswered,
-        Reason);
+    /// <summary>The new place. An empty string removes it.</summary>
+    [StringLength(ActivityProfileLimits.Place)]
+    public string? Place { get; init; }
+
+    /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
+    public LocationRecord? Location { get; init; }
+
+    /// <summary>Single coming days of a course that move or are dropped, instead of <c>starts</c>.</summary>
+    [MaxLength(200)]
+    public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
+
+    public ShapeChange ToChange() => new(To, Physical?.ToPlan(), Digital?.ToPlan(), Times.Moment(Starts), Times.Moment(Ends), Unanswered, Reason)
+    {
+        Place = Place,
+        Location = Location?.ToLocation(),
+        Days = [.. Days.Select(it => new DayMove(it.Day, Times.Moment(it.Starts)))],
+    };
+}
+
+/// <summary>Moves or drops one day of a course.</summary>
+internal sealed record DayMoveRecord
+{
+    /// <summary>The day as it is planned now.</summary>
+    public required DateOnly Day { get; init; }
+
+    /// <summary>Its new start. Omit it to drop the day.</summary>
+    [TimeInNorway]
+    public string? Starts { get; init; }
 }
 
 /// <summary>Converts the times in requests.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
@@ -20,9 +21,7 @@ internal sealed record SessionResponse(
     public static SessionResponse From(ShownSession it) => new(it.Starts, it.Ends, it.Title, it.Track, it.Room, [.. it.Speakers.Select(SpeakerRecord.From)]);
 }
 
-/// <summary>
-/// The seats for one mode of attendance. A repeated sign-up counts like a new one, except for editors of the organisers who may read the registrations.
-/// </summary>
+/// <summary>The seats for one mode of attendance.</summary>
 /// <param name="Capacity">The number of seats; null for no limit.</param>
 /// <param name="Taken">The number of taken seats.</param>
 /// <param name="Offered">The number of seats reserved by open offers.</param>
@@ -77,6 +76,9 @@ internal sealed record PoolsResponse(
 /// <param name="CertificateAfter">On how many of them somebody has to be there for a certificate. Left out if one is enough.</param>
 /// <param name="Welcome">Who meets people at the door.</param>
 /// <param name="MovedFrom">The earlier start, if it was moved after it was published.</param>
+/// <param name="Location">Whether it is in a centre's house. Left out if nobody has said.</param>
+/// <param name="Access">How people come. Left out if nobody has said.</param>
+/// <param name="SignUpUntil">The last day for signing up. Left out if sign-up closes at the first start.</param>
 [TextsOf<ActivityProfile>]
 internal sealed partial record ActivityResponse(
     ActivityId Id,
@@ -113,7 +115,10 @@ internal sealed partial record ActivityResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? CertificateAfter,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Welcome,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? MovedFrom) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? MovedFrom,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] LocationRecord? Location,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OfferingAccess? Access,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? SignUpUntil) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -154,7 +159,10 @@ internal sealed partial record ActivityResponse(
         Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
         CertificateAfter: it.CertificateAfter,
         Welcome: it.Welcome,
-        MovedFrom: it.MovedFrom)
+        MovedFrom: it.MovedFrom,
+        Location: LocationRecord.From(it.Profile.Location),
+        Access: it.Profile.Access,
+        SignUpUntil: it.SignUpUntil)
     {
         Tag = EntityTag.Of(it.Revision,
             $"{string.Join('.', it.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(it.IsFull ? "-full" : "")}"),

@@ -51,8 +51,15 @@ internal static class DoorList
     private static object[] Row(RegistrationResponse it) =>
     [
         it.Name ?? "", it.Party, EnumNames.Of(it.State), EnumNames.Of(it.Mode), it.Organisation?.Value ?? "", it.Phone ?? "", it.Email ?? "",
-        string.Join("; ", (it.SignedUpAgain ?? []).Select(again => again.Note).Prepend(it.Note).OfType<string>()), it.ExternalId ?? "", it.Id.Value,
+        Notes(it), it.ExternalId ?? "", it.Id.Value,
         it.Food ?? "", it.Overnight switch { true => "yes", false => "no", null => "" }, it.Transport ?? "",
         string.Join(' ', (it.Days ?? []).Select(day => day.ToString("O", CultureInfo.InvariantCulture))),
     ];
+
+    /// <summary>A likely duplicate has its note in a row of its own.</summary>
+    private static string Notes(RegistrationResponse person)
+    {
+        var repeats = (person.SignedUpAgain ?? []).Where(it => it.Registration is null);
+        return string.Join("; ", repeats.Select(it => it.Note).Prepend(person.Note).OfType<string>());
+    }
 }

@@ -213,13 +213,14 @@ internal sealed record ChoiceRequest
 /// <param name="MeetingUrl">The URL of the online meeting. Returned for digital participants with a seat.</param>
 /// <param name="DetailsUntil">When the name and contact details are erased; null if they are.</param>
 /// <param name="SignedUpAgain">
-/// What the same person sent who signed up again. It takes no seats, so ask them if it says something else. Returned to organisers only, the oldest first.
+/// Later sign-ups that seem to be the same person's. Contact them before you cancel any. Returned to organisers only, the oldest first.
 /// </param>
 /// <param name="PrivateLink">
 /// The path of a page where the participant sees the seat, answers, signs off and erases without a key. It shows no details, unless they registered with their
 /// own key. Only in the response to the request that made it: a registration, a changed address or number, or a replacement. Give it to nobody else.
 /// </param>
 /// <param name="Days">The days on which the participant was there, of an activity over several.</param>
+/// <param name="ActivityState">The state of the activity. A registration keeps its own <c>state</c> when that is cancelled or postponed.</param>
 internal sealed record RegistrationResponse(
     RegistrationId Id, RegistrationState State, AttendanceMode Mode, int Party, OrganisationId? ShareOf, int? Place, DateTimeOffset? OfferExpires,
     DateTimeOffset? ChooseUntil,
@@ -238,7 +239,8 @@ internal sealed record RegistrationResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? DetailsUntil,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<SignedUpAgainResponse>? SignedUpAgain,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? PrivateLink,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days) : ITagged, ISensitive
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days,
+    ActivityState ActivityState) : ITagged, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -274,7 +276,8 @@ internal sealed record RegistrationResponse(
         DetailsUntil: it.DetailsUntil,
         SignedUpAgain: it.Repeats.IsDefaultOrEmpty ? null : [.. it.Repeats.Select(SignedUpAgainResponse.From)],
         PrivateLink: activity is { } id && it.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
-        Days: it.Days.IsDefaultOrEmpty ? null : it.Days)
+        Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
+        ActivityState: it.ActivityState)
     {
         Tag = EntityTag.Of(it.Version, it.Details is { } details ? $"full.{DigestOf(details, it.Repeats)}" : it.Person is null ? null : "full"),
     };
@@ -301,13 +304,14 @@ internal sealed record RegistrationResponse(
 /// <param name="Food">Allergies and diet.</param>
 /// <param name="Overnight">Whether the participant needs a bed.</param>
 /// <param name="Transport">What help the participant needs to get there.</param>
-/// <param name="LeftOver">Whom to ask, if this sign-up goes on although the first one has ended. It has no seat, but its private page does not say so.</param>
+/// <param name="LeftOver">Only for repeats from before release 0.6.0 that outlasted the first registration: who was named.</param>
+/// <param name="Registration">Its id, if it has seats of its own or waits. Null for a repeat in an organiser's list, which has neither.</param>
 internal sealed record SignedUpAgainResponse(
-    int Party, string? Note, bool Cancelled, string? Food, bool? Overnight, string? Transport, LeftOverResponse? LeftOver)
+    int Party, string? Note, bool Cancelled, string? Food, bool? Overnight, string? Transport, LeftOverResponse? LeftOver, RegistrationId? Registration)
 {
     public static SignedUpAgainResponse From(RepeatedSignUp it) => new(
         it.Party, it.Note, it.IsCancelled, it.Answers?.Food, it.Answers?.Overnight, it.Answers?.Transport,
-        it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null);
+        it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null, it.Registration);
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(SignedUpAgainResponse);

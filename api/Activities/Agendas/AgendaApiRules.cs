@@ -17,9 +17,9 @@ internal static class AgendaApiRules
         | `unchecked` | `ring-first` | for 180 days, nobody has confirmed that the offering still takes place. Its dates then appear only on its own page and in its own calendar |
         | `eve` | `ring-first` | it is 24 or 31 December or Easter Saturday, and staff have added neither an exception nor an activity for this date of an offering. Offerings with `holidays: open` stay `on` |
 
-        An offering is at the centre if it has the centre's street address, or no address and the centre's town. Letter
-        case and abbreviations such as "gt." do not matter. An activity is at the centre unless its place names another
-        street or town. An occurrence outside the usual opening hours is not cancelled, because groups often meet in the
-        evening.
+        `location` says in whose house something is. Without it, an offering is at the centre if it has the centre's
+        street address, or no address and the centre's town. Letter case and abbreviations such as "gt." do not matter.
+        An activity without `location` follows the centre's closings unless its place names another street or town. An
+        occurrence outside the usual opening hours is not cancelled, because groups often meet in the evening.
         """);
 }

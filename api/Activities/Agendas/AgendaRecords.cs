@@ -11,8 +11,8 @@ namespace NetworkBackend.Api.Agendas;
 
 /// <summary>Where an occurrence takes place.</summary>
 /// <param name="Town">The town; null if it is only online or on the telephone, or not known.</param>
-/// <param name="Venue">The house or room; of an activity, its whole place.</param>
-/// <param name="Address">The street address of an offering; null if people get it when they make contact.</param>
+/// <param name="Venue">The house or room; of an activity, its place as it was written.</param>
+/// <param name="Address">The street address; null if the venue has it, if it is unknown, or if people get it when they make contact.</param>
 /// <param name="Online">True if people can take part from wherever they are.</param>
 internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string? Address, bool Online);
 

@@ -79,7 +79,7 @@ internal static class AgendaCalendar
         string?[] lines = [at.Together(occurrence.Centres), day.Note, day.Say, url];
         CalendarEntry entry = new(
             Uid: $"{occurrence.Id}@agenda.network-backend",
-            Sequence: CalendarEntry.SequenceAt(occurrence.Modified),
+            Sequence: CalendarEntry.SequenceAt(occurrence.Modified) + (occurrence.Activity?.Sequence ?? 0),
             Status: CalendarStatus.Postponed,
             Starts: occurrence.Starts,
             Ends: occurrence.Ends,

@@ -122,6 +122,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Starts = day.Starts,
             Ends = day.Ends,
             Modified = day.Modified,
+            Place = words.WhereTo(day.Place),
             IsWholeDays = day.Precision == TimePrecision.Days,
         };
         return day.Cause == OccurrenceCause.Postponed ? entry with { Status = CalendarStatus.Postponed } : entry.In(day.State, words);
@@ -143,7 +144,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         Title: it.Profile.Title,
         Language: it.Profile.Language,
         Description: site is null || OwnPage(it) is not { } own ? it.Profile.Summary : it.Profile.Summary is { } summary ? $"{summary}\n\n{own}" : own,
-        Place: it.Profile.Place,
+        Place: null,
         Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(it.Id)}",
         Kind: it.Profile.Kind.ToString().ToUpperInvariant(),
         Picture: site is not null && it.Profile.Picture is { } picture ? $"{site}{PictureUrls.Of(picture)}" : null);

@@ -11,6 +11,8 @@ internal static class OfferingApiRules
 
         `tags` are free keywords, as on updates. A `PUT` without the field keeps them.
 
+        A change that omits `location` keeps it, unless the new town or address is not that of the house.
+
         Suppose that you moved one Tuesday to 19:00, and then move the whole offering to Wednesdays. That Tuesday no
         longer takes place. Nor does a date that you added, if it falls outside the offering's new period (`from` to
         `until`). In both cases, the date's [exception](/docs/manual/api/hours#exceptions) is kept with

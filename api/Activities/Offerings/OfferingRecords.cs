@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
@@ -56,6 +57,9 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [StringLength(OfferingPlaceLimits.Address, MinimumLength = 1)]
     public string? Address { get; init; }
 
+    /// <summary>Whether it is in a centre's house. In a change, omit it to keep it.</summary>
+    public LocationRecord? Location { get; init; }
+
     /// <summary>What makes the place easier to use.</summary>
     [MaxLength(4), Distinct]
     public ImmutableArray<Facility> Facilities { get; init; } = [];
@@ -79,7 +83,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
 
     public OfferingFacts ToFacts() => AddTextsTo(new OfferingFacts(
         Kind, [.. Texts.Select(it => it.ToText())], Topics, ForWhom, Languages, Price, Week(), Access,
-        AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities)), FirstTime, DayAttribute.Read(Checked),
+        AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())), FirstTime, DayAttribute.Read(Checked),
         Audience == Audience.Members ? Networks : null));
 }
 
@@ -197,6 +201,10 @@ internal sealed partial record OfferingResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
+    /// <summary>Whether it is in a centre's house. Left out if nobody has said.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LocationRecord? Location { get; init; }
+
     public static OfferingResponse Of(OfferingView view)
     {
         var (it, week) = (view.Facts, view.Facts.Times);
@@ -210,6 +218,6 @@ internal sealed partial record OfferingResponse(
             it.MembersOf is null ? Audience.Public : Audience.Members, it.MembersOf ?? [], DayAttribute.WriteOrNull(it.Checked), view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
             [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))])
-        { Tag = EntityTag.Of(view.Version) }.WithTextsOf(it).WithTextsOf(it.Place);
+        { Tag = EntityTag.Of(view.Version), Location = LocationRecord.From(it.Place.Location) }.WithTextsOf(it).WithTextsOf(it.Place);
     }
 }

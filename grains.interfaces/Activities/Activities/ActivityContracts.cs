@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
@@ -171,6 +172,10 @@ public sealed partial record ActivityTime(Moment? Starts, Moment? Ends, string? 
 /// <param name="Offering">The offering of which it is one date, with seats.</param>
 /// <param name="Questions">What people are asked when they sign up, or null. In a change, null keeps the questions and an empty list removes them.</param>
 /// <param name="Tags">Free tags, which lists can be filtered by.</param>
+/// <param name="Location">Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.</param>
+/// <param name="Access">How people come; null if nobody has said. In a change, null keeps it.</param>
+/// <param name="Price">What it costs, in one line.</param>
+/// <param name="SignUpUrl">The absolute http or https URL where people sign up, if that is on another website.</param>
 [GenerateSerializer, Immutable, Alias("activity-profile")]
 public sealed partial record ActivityProfile(
     ActivityKind Kind,
@@ -188,7 +193,11 @@ public sealed partial record ActivityProfile(
     OfferingId? Offering = null,
     ImmutableArray<SignUpQuestion>? Questions = null,
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
-    ImmutableArray<string>? Tags = null)
+    ImmutableArray<string>? Tags = null,
+    Location? Location = null,
+    OfferingAccess? Access = null,
+    [Text(200, ErasedBy.Redaction, Public = true, KeptIfOmitted = true)] string? Price = null,
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)] string? SignUpUrl = null)
 {
     /// <summary>True if people who sign up are asked this.</summary>
     public bool Asks(SignUpQuestion question) => Questions?.Contains(question) == true;

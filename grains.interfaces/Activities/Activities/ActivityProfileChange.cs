@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
@@ -11,7 +12,7 @@ namespace NetworkBackend.Activities;
 public sealed partial record ActivityProfileChange(
     ActivityKind? Kind, string? Language, NetworkId? Network, FundingStatus? Funding, ImmutableArray<string>? Topics,
     ImmutableArray<ActivityPartner>? Partners, PictureId? Picture, OfferingId? Offering,
-    ImmutableArray<SignUpQuestion>? Questions, ImmutableArray<ChangedText> Texts)
+    ImmutableArray<SignUpQuestion>? Questions, ImmutableArray<ChangedText> Texts, Location? Location = null, OfferingAccess? Access = null)
 {
     /// <summary>The description after the changes.</summary>
     public ActivityProfile Applied(ActivityProfile to) => ActivityProfileFields.All.Apply(to, Texts) with
@@ -24,6 +25,8 @@ public sealed partial record ActivityProfileChange(
         Partners = Partners ?? to.Partners,
         Picture = Picture is { Value.Length: 0 } ? null : Picture ?? to.Picture,
         Offering = Offering ?? to.Offering,
+        Location = Location ?? to.Location,
+        Access = Access ?? to.Access,
         Questions = (to with { Questions = Questions }).QuestionsAfter(to.Questions),
     };
 }

@@ -60,6 +60,10 @@ public sealed partial record NewActivity(
     /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
     [Id(4)]
     public string? PictureAlt { get; init; }
+
+    /// <summary>The last day for signing up; null if sign-up closes at the start.</summary>
+    [Id(5)]
+    public DateOnly? SignUpUntil { get; init; }
 }
 
 /// <summary>When and where an activity takes place again.</summary>
@@ -101,7 +105,11 @@ public sealed partial record ActivityChange(
     /// <summary>The new description; null if it stays as it is.</summary>
     public ActivityProfile? ProfileFrom(ActivityProfile? now)
     {
-        var whole = Profile is null ? null : ActivityProfileFields.All.KeepOmitted(Profile, now);
+        var whole = Profile is null ? null : ActivityProfileFields.All.KeepOmitted(Profile, now) with
+        {
+            Location = Profile.Location ?? now?.Location,
+            Access = Profile.Access ?? now?.Access,
+        };
         return (whole ?? now) is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
     }
 
@@ -127,6 +135,18 @@ public sealed partial record ActivityChange(
     /// <summary>The picture's alternative text, saved in the same transaction; null to keep it.</summary>
     [Id(8)]
     public string? PictureAlt { get; init; }
+
+    /// <summary>The new last day for signing up.</summary>
+    [Id(9)]
+    public DateOnly? SignUpUntil { get; init; }
+
+    /// <summary>True to close sign-up at the start again.</summary>
+    [Id(10)]
+    public bool RemovesSignUpUntil { get; init; }
+
+    /// <summary>True if the place is the same one in a new spelling, so that nobody is told of it.</summary>
+    [Id(11)]
+    public bool IsPlaceCorrection { get; init; }
 
     /// <summary>No change.</summary>
     public static ActivityChange None { get; } = new(Profile: null, Time: null, Programme: null, Organisers: null, Pools: null, Rules: null);

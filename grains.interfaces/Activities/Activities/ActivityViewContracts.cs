@@ -80,6 +80,31 @@ public sealed partial record ActivityView(
     [Id(5)]
     public DateTimeOffset? MovedFrom { get; init; }
 
+    /// <summary>The last day for signing up, if staff have set one.</summary>
+    [Id(6)]
+    public DateOnly? SignUpUntil { get; init; }
+
+    /// <summary>When sign-up closes for the public; null while it has no times.</summary>
+    [Id(7)]
+    public DateTimeOffset? SignUpCloses { get; init; }
+
+    /// <summary>When its last day begins. Until then people can leave, and the waiting list moves.</summary>
+    [Id(8)]
+    public DateTimeOffset? LastStart { get; init; }
+
+    /// <summary>Days that were held or dropped before it changed; null for none.</summary>
+    [Id(9)]
+    public CourseHistory? History { get; init; }
+
+    /// <summary>True if the public can sign up, here or at <see cref="ActivityProfile.SignUpUrl"/>.</summary>
+    public bool TakesSignUps(DateTimeOffset now)
+    {
+        var isOpen = State is ActivityState.Open or ActivityState.Full;
+        var isOpenElsewhere = State == ActivityState.Confirmed && Profile.SignUpUrl is not null;
+        var hasClosed = (SignUpCloses ?? Starts) <= now;
+        return (isOpen || isOpenElsewhere) && !hasClosed;
+    }
+
     /// <summary>The day that it is, of an activity over several.</summary>
     /// <param name="local">The local time in Norway.</param>
     public DateOnly DayAt(DateTime local) => DayAt(Days, local);

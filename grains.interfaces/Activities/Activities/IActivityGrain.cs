@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
@@ -36,6 +37,29 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>Changes the activity. <paramref name="basedOn"/> is its expected revision, or null for any. For organisers.</summary>
     [Alias("change")] Task<Outcome<ActivityView>> Change(Command command, long? basedOn, ActivityChange change, CancellationToken cancellation);
+
+    /// <summary>Returns the participants who would be told of a change, and changes nothing. Empty if it would be refused.</summary>
+    [Alias("affected-by")]
+    Task<ImmutableArray<AffectedParticipant>> AffectedBy(Caller by, ActivityChange change, CancellationToken cancellation);
+
+    /// <summary>Follows a change to its house or its offering, and tells those for whom something differs.</summary>
+    [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
+
+    /// <summary>Returns the participants whom the caller should contact. Empty for callers who may not see them.</summary>
+    /// <param name="by">The caller.</param>
+    /// <param name="hasMail">False if the installation sends no e-mail.</param>
+    /// <param name="cancellation">Cancels the call.</param>
+    [Alias("follow-ups")] Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation);
+
+    /// <summary>
+    /// Records that an organiser has contacted a participant. <paramref name="changesSeen"/> is the
+    /// <see cref="ParticipantChanges.Count"/> that the organiser knew of: a later change stays to be told.
+    /// </summary>
+    [Alias("complete-follow-up")]
+    Task<Refusal?> CompleteFollowUp(Command command, ParticipantFollowUp followUp, int changesSeen, CancellationToken cancellation);
+
+    /// <summary>Sends an address its private links again, each at most once in 24 hours. Nothing tells whether it has any.</summary>
+    [Alias("resend-link")] Task ResendLink(string email, CancellationToken cancellation);
 
     /// <summary>Accepts the invitation for a centre. Idempotent.</summary>
     [Alias("accept")] Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation);
@@ -121,8 +145,7 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>
     /// Registers a participant who signs up without an API key, by name and e-mail address or telephone number. The response has the code of their
-    /// <see cref="PrivateLink"/>; repeating the command returns the same code. Somebody who signs up again with the same name and address keeps one seat. The
-    /// response does not tell, because others can type a name and an address, too.
+    /// <see cref="PrivateLink"/>; repeating the command returns the same code. Every other sign-up takes a seat of its own, or waits.
     /// </summary>
     [Alias("sign-up")] Task<Outcome<RegistrationView>> SignUp(Command command, NewRegistration registration, CancellationToken cancellation);
 
@@ -141,8 +164,8 @@ public interface IActivityGrain : ITells, IActsWhenDue
         Command command, RegistrationId id, RegistrantDetails details, int? party, CancellationToken cancellation);
 
     /// <summary>
-    /// Erases the details of a participant, and releases the seat unless the activity has begun. For organisers if the participant has no API key, and for the
-    /// participant. Organisers erase the person's repeated sign-ups with it. Idempotent.
+    /// Erases the details of a participant, and releases the seat while a day remains. For organisers if the participant has no API key, and for the
+    /// participant. Idempotent.
     /// </summary>
     [Alias("erase-entry")] Task<Outcome<RegistrationView>> EraseEntry(Command command, RegistrationId id, CancellationToken cancellation);
 

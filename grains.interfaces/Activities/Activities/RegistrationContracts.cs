@@ -141,11 +141,11 @@ public sealed partial record RegistrationView(
     [Id(0)]
     public bool WasThere { get; init; }
 
-    /// <summary>For organisers: what the same person sent when signing up again. It takes no seats.</summary>
+    /// <summary>For organisers: what the same person sent when signing up again.</summary>
     [Id(1)]
     public ImmutableArray<RepeatedSignUp> Repeats { get; init; } = [];
 
-    /// <summary>True if the person hears of changes through an earlier registration. The private page must not tell: others can have made this one.</summary>
+    /// <summary>True if the person hears of changes through the earlier registration that has the seat.</summary>
     [Id(2)]
     public bool IsMuted { get; init; }
 
@@ -169,6 +169,20 @@ public sealed partial record RegistrationView(
     [Id(7)]
     public bool IsSeatOnly { get; init; }
 
+    /// <summary>The state of its activity.</summary>
+    [Id(8)]
+    public ActivityState ActivityState { get; init; }
+
+    /// <summary>What has changed for the participant; null for nothing.</summary>
+    [Id(9)]
+    public ParticipantChanges? Changed { get; init; }
+
+    /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
+    public ImmutableArray<RepeatedSignUp> SeatlessRepeats => Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);
+
+    /// <summary>True if the participant was there, also if they left the course afterwards.</summary>
+    public bool HasAttended => State == RegistrationState.Attended || !Days.IsDefaultOrEmpty;
+
     /// <summary>Its changes, as webhooks of the organisers are notified of them.</summary>
     public static ChangedThing Changes { get; } = new(
         "registration", "/v1/activities/{activity}/registrations/{id}", "registration.cancelled", "registration.offered", "registration.seated")
@@ -191,6 +205,10 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
     /// </summary>
     [Id(1)]
     public RegistrantDetails? LeftOver { get; init; }
+
+    /// <summary>Its id, if it is a registration of its own, which has seats or waits.</summary>
+    [Id(2)]
+    public RegistrationId? Registration { get; init; }
 }
 
 /// <summary>An entry in the log of seat assignments.</summary>

@@ -40,10 +40,7 @@ public sealed partial record SeatRules(int LargestParty, int OfferHours, int Mos
     public static SeatRules Usual { get; } = new(10, 48, 3, 7, 90);
 }
 
-/// <summary>
-/// The occupancy of one attendance mode. Organisers who may read the participants get exact numbers. For everybody else a repeated sign-up counts like a new
-/// one, so that the numbers do not tell who comes.
-/// </summary>
+/// <summary>The occupancy of one attendance mode.</summary>
 /// <param name="Mode">The attendance mode.</param>
 /// <param name="Capacity">The number of seats; null for unlimited.</param>
 /// <param name="Taken">The number of seats taken.</param>
@@ -52,8 +49,6 @@ public sealed partial record SeatRules(int LargestParty, int OfferHours, int Mos
 /// <param name="Shares">Reserved seats, until they are released.</param>
 /// <param name="Attended">How many participants were recorded as attending.</param>
 /// <param name="Held">How many reserved seats nobody has taken yet.</param>
-/// <param name="Repeated">With exact numbers: how many people the public numbers count in addition.</param>
 [GenerateSerializer, Immutable, Alias("pool-view")]
 public sealed partial record PoolView(
-    AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0,
-    int Repeated = 0);
+    AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.DeclaredTexts;
 
@@ -37,7 +38,7 @@ public enum Unanswered
 /// <param name="To">The new format or status.</param>
 /// <param name="Physical">Seats on site; null keeps them.</param>
 /// <param name="Digital">Seats online; null keeps them, or makes them unlimited if there were none.</param>
-/// <param name="Starts">The new start time; null keeps it.</param>
+/// <param name="Starts">The new start time, of a course under way that of its next day; null keeps it.</param>
 /// <param name="Ends">The new end time; null keeps the duration.</param>
 /// <param name="Unanswered">What happens to participants who do not choose.</param>
 /// <param name="Reason">The public reason.</param>
@@ -54,6 +55,18 @@ public sealed partial record ShapeChange(
     /// <summary>The URL of the online meeting, saved before anybody is told. Null keeps it, and an empty text removes it.</summary>
     [Id(0)]
     public string? Meeting { get; init; }
+
+    /// <summary>The new place. Null keeps it, and an empty text removes it.</summary>
+    [Id(1)]
+    public string? Place { get; init; }
+
+    /// <summary>Whether that is in a centre's house; null keeps it.</summary>
+    [Id(2)]
+    public Location? Location { get; init; }
+
+    /// <summary>Single days of a course that move or are dropped.</summary>
+    [Id(3)]
+    public ImmutableArray<DayMove> Days { get; init; } = [];
 }
 
 /// <summary>The result of a format or schedule change.</summary>
@@ -65,7 +78,12 @@ public sealed partial record ShapeChange(
 /// <param name="IsDryRun">True if nothing was changed.</param>
 [GenerateSerializer, Immutable, Alias("shape-outcome")]
 public sealed partial record ShapeOutcome(
-    ActivityView Activity, int Kept, int Asked, DateTimeOffset? ChooseUntil, ImmutableArray<ShapeConsequence> Consequences, bool IsDryRun);
+    ActivityView Activity, int Kept, int Asked, DateTimeOffset? ChooseUntil, ImmutableArray<ShapeConsequence> Consequences, bool IsDryRun)
+{
+    /// <summary>Of a dry run: the participants who would be told.</summary>
+    [Id(0)]
+    public ImmutableArray<AffectedParticipant> Affected { get; init; } = [];
+}
 
 /// <summary>The effect of a format or schedule change on one registration.</summary>
 /// <param name="Id">The registration.</param>

@@ -105,6 +105,10 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(11)]
     public bool WithAnyTime { get; init; }
 
+    /// <summary>True to add dates that have left the schedule, as cancelled, for readers that keep what they once saw.</summary>
+    [Id(12)]
+    public bool WithDropped { get; init; }
+
     /// <summary>Everything that is not over, however far ahead.</summary>
     public static AgendaSelection Coming(DateOnly today) => new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
 
@@ -118,7 +122,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
 
     /// <summary>What feeds show: the first date of each offering and activity in the period, by default from now on.</summary>
     public static AgendaSelection NextOfEach(Selection selection, DateOnly today) =>
-        Of(selection, today) with { IsFirstOfEach = true, IsFromNow = selection.From is null, WithRoughTimes = true };
+        Of(selection, today) with { IsFirstOfEach = true, IsFromNow = selection.From is null, WithRoughTimes = true, WithDropped = true };
 
     private static DateOnly DayOf(long ticks)
     {
@@ -183,6 +187,10 @@ public sealed partial record OfferingSeries(
 public sealed partial record OfferingCalendar(
     OfferingView Offering, OccurrenceState State, ImmutableArray<OfferingSeries> Series, ImmutableArray<Occurrence> Others, DateTimeOffset Modified);
 
+/// <summary>What a centre has coming without having said where it is, or who may come.</summary>
+[GenerateSerializer, Immutable, Alias("unclear-items")]
+public sealed partial record UnclearItems(ImmutableArray<ActivityView> Activities, ImmutableArray<OfferingView> Offerings);
+
 /// <summary>Answers what is on. Every page, feed and calendar shows what it says. Stateless; any key works.</summary>
 [Alias("agenda-queries"), GrainKey('q', "agenda")]
 public interface IAgendaQueries : IGrainWithStringKey
@@ -208,4 +216,14 @@ public interface IAgendaQueries : IGrainWithStringKey
 
     /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
     [Alias("calendar-of")] Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
+
+    /// <summary>Returns what a centre should say more about. Empty for others than its staff.</summary>
+    [Alias("unclear")] Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>
+    /// Returns the coming days of activities with participants that depend on a centre's house, or on one of its offerings.
+    /// Empty for others than its staff, who see unlisted activities only if they organise them.
+    /// </summary>
+    [Alias("with-participants")] Task<ImmutableArray<Occurrence>> WithParticipants(
+        Caller by, OrganisationId centre, OfferingId? offering, CancellationToken cancellation);
 }

@@ -86,7 +86,15 @@ public enum TimePrecision
 /// <param name="IsNamed">True if the venue says by itself where it is, so that a map finds it. A room's name does not.</param>
 /// <param name="IsElsewhere">True for an offering whose address is another than its centre's.</param>
 [GenerateSerializer, Immutable, Alias("occurrence-place")]
-public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false, bool IsElsewhere = false);
+public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false, bool IsElsewhere = false)
+{
+    /// <summary>The centre in whose house an activity is; null if it is elsewhere, or if that would be a guess.</summary>
+    [Id(0)]
+    public OrganisationId? House { get; init; }
+
+    /// <summary>The venue and the address in one line; null without either.</summary>
+    public string? Line => Venue is not null && Address is not null ? $"{Venue}, {Address}" : Venue ?? Address;
+}
 
 /// <summary>One date of an offering, or an activity or one of its days. An activity that gives seats to a date of an offering is both.</summary>
 /// <param name="Id">Stays the same when its time of day or its state changes. Several on one day are numbered in their order.</param>

@@ -95,12 +95,14 @@ public enum Facility
 /// <param name="Venue">The house or room, in one line.</param>
 /// <param name="Address">The street address; null if people get it when they make contact, so that nobody is seen going in.</param>
 /// <param name="Facilities">What makes the place easier to use.</param>
+/// <param name="Location">Whether it is in a centre's house; null if nobody has said. In a change, null keeps it.</param>
 [GenerateSerializer, Immutable, Alias("offering-place")]
 public sealed partial record OfferingPlace(
     [Text(100, ErasedBy.Nothing, Public = true)] string? Town,
     [Text(200, ErasedBy.Change, Public = true)] string? Venue,
     [Text(300, ErasedBy.Change, Public = true)] string? Address,
-    ImmutableArray<Facility> Facilities);
+    ImmutableArray<Facility> Facilities,
+    Location? Location = null);
 
 /// <summary>What a centre says about an offering.</summary>
 /// <param name="Kind">Its type.</param>
@@ -238,6 +240,9 @@ public interface IOfferingGrain : IActsWhenDue
 
     /// <summary>Confirms that all of it is still right today. Idempotent.</summary>
     [Alias("check")] Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
+
+    /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
+    [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
 
     /// <summary>Returns the offering, or <c>offering.not_found</c> if the caller may not see it.</summary>
     [Alias("get")] Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);

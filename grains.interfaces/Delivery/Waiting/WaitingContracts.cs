@@ -59,6 +59,8 @@ public sealed partial record WaitingTask(
         { Consultation: { } consultation, Section: { } section } => string.Create(CultureInfo.InvariantCulture, $"svar/{consultation}/del/{section}"),
         { Consultation: { } consultation } => $"svar/{consultation}",
         { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } => $"aktiviteter/{activity}/folk",
+        { Activity: { } activity, Type: WaitingTypes.Untold or WaitingTypes.Duplicate } => $"aktiviteter/{activity}/folk",
+        { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
         { Activity: { } activity } => $"aktiviteter/{activity}",
         { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
         { Offering: { } offering } => $"tilbud/{offering}",
@@ -138,6 +140,15 @@ public static class WaitingTypes
     /// <summary>Call participants who may not have got an e-mail about the activity.</summary>
     public const string Unheard = "activity.unheard";
 
+    /// <summary>Call participants about a change of which no e-mail tells them.</summary>
+    public const string Untold = "activity.untold";
+
+    /// <summary>Contact somebody who seems to have signed up twice.</summary>
+    public const string Duplicate = "activity.duplicate";
+
+    /// <summary>Say where coming activities and offerings are, and who may come.</summary>
+    public const string Unclear = "agenda.unclear";
+
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
 
@@ -181,7 +192,7 @@ public static class WaitingTypes
     public static ImmutableArray<string> All { get; } = 
         [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties];
+        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

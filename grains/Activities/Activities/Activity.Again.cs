@@ -34,8 +34,8 @@ internal sealed partial record Activity
         }
 
         var (owner, profile) = (again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner), Facts!.Profile);
-        profile = profile with { Url = null, Funding = FundingStatus.NotNeeded };
-        profile = owner == Owner ? profile : profile with { Place = null, Partners = [], Offering = null };
+        profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
+        profile = owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
         return (new(
             owner, profile, Format, new(new(starts, null), new(end, null), null),
             SessionsAt(starts!.Value, end),

@@ -23,7 +23,7 @@ internal sealed partial record Activity
     /// first.
     /// </summary>
     public ImmutableArray<DateOnly> DaysOf(Registration who) =>
-        who.State != RegistrationState.Attended ? [] : who.Days is { IsEmpty: false } days ? days : Days is [var first, ..] ? [first] : [];
+        who.Days is { IsEmpty: false } days ? days : who.State == RegistrationState.Attended && Days is [var first, ..] ? [first] : [];
 
     /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
     public NewRegistration AdmissionFor(OrganisationId centre, RegistrantDetails details, int party)

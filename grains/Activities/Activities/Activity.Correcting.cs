@@ -23,7 +23,7 @@ internal sealed partial record Activity
 
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
     private bool IsOnlyReason(ShapeChange change) =>
-        ReasonHash is not null && change.To == Shape && change is { Physical: null, Digital: null, Starts: null, Ends: null }
+        ReasonHash is not null && change.To == Shape && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
         && !string.IsNullOrWhiteSpace(change.Reason);
 
     private Decision<ActivityEvent> CorrectReason(string hash, DateTimeOffset now) =>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -37,7 +38,7 @@ internal sealed partial record Activity
         }
 
         facts = facts with { Meeting = meeting, IsUnlisted = activity.IsUnlisted, CertificateAfter = activity.CertificateAfter,
-            Welcome = activity.Welcome };
+            Welcome = activity.Welcome, SignUpUntil = activity.SignUpUntil };
         ActivityProposed proposed = new(activity.Owner, facts, activity.Format, seats, activity.Rules, now);
         Decision<ActivityEvent> decision = activity.Organisers.IsEmpty ? proposed
             : ImmutableArray.Create<ActivityEvent>(proposed, new OrganisersInvited([.. activity.Organisers.Distinct()]));
@@ -55,7 +56,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        var profile = change.ProfileFrom(Facts!.Profile) ?? Facts.Profile;
+        var profile = context.Surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
         var (facts, refused) = change.Time is null && change.Programme is null
             ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
             : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
@@ -75,9 +76,10 @@ internal sealed partial record Activity
         }
 
         facts = facts with { Meeting = meeting, IsUnlisted = change.IsUnlisted ?? Facts.IsUnlisted, CertificateAfter = certificateAfter,
-            Welcome = welcome, MovedFrom = Facts.MovedFrom };
+            Welcome = welcome, MovedFrom = Facts.MovedFrom,
+            SignUpUntil = change.RemovesSignUpUntil ? null : change.SignUpUntil ?? Facts.SignUpUntil };
         var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
-        return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now)
+        return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now) ?? DropsHeldDay(facts, now)
             ?? CannotChangeTo(facts, seats, rules, invite) ?? AnnounceActivity.OutOfScope(by, this, facts) ?? CheckLimits(facts)) is { } no ? no
             : OnlyTextsOnceHeld(Changes(facts, seats, rules, invite, now)).Then(events => With(events).Advance(by, change.Then, now));
     }
@@ -140,7 +142,7 @@ internal sealed partial record Activity
         (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
         (_, ActivityPhase.Open, _) => Decision.AlreadySo,
         _ when Times.Starts is null => ActivityRefusals.NeedsTimes,
-        _ when Times.Starts <= now => ActivityRefusals.AlreadyBegun,
+        _ when NextStart(now) is null => ActivityRefusals.AlreadyBegun,
         _ => new RegistrationOpened(now),
     };
 
@@ -242,6 +244,7 @@ internal sealed partial record Activity
         if (!facts.Equals(Facts) || rules != Rules)
         {
             events.Add(new ActivityChanged(facts, rules, now));
+            events.AddRange(Changes(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Nothing(Seats), now)));
         }
 
         if (!invite.IsEmpty)
@@ -273,6 +276,8 @@ internal sealed partial record Activity
 internal sealed record ActivityContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<OrganisationId> NotOrganisations, bool HasNetwork)
 {
     public static ActivityContext Nothing { get; } = new([], [], true);
+
+    public Surroundings Surroundings { get; init; } = Surroundings.None;
 
     public Refusal? Check() => !NotCentres.IsEmpty ? ActivityRefusals.NotCentres(string.Join(", ", NotCentres))
         : !NotOrganisations.IsEmpty ? ActivityRefusals.NotOrganisations(string.Join(", ", NotOrganisations))

@@ -20,6 +20,7 @@ internal sealed partial record Activity
         {
             IsRegistrationOpen ? Seats.NextEnd : null, Halt == ActivityHalt.None && Phase < ActivityPhase.Held ? SharesUntil : null, ForgetAt,
             IsForgotten ? null : Seats.NextForgotten,
+            HasRepeatsToConvert && Phase < ActivityPhase.Held ? Created : null,
         }.Min();
 
     /// <summary>
@@ -46,25 +47,24 @@ internal sealed partial record Activity
         Caller by, RegistrationId id, NewRegistration registration, ImmutableArray<RegistrationId> earlier, DateTimeOffset now,
         FirstRegistration? repeats = null)
     {
-        Registration who = new(id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free)
-        {
-            IsConcealed = repeats is { IsKnownToCaller: false },
-        };
+        Registration who = new(id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
         var refusal = Hidden(by)
             ?? (registration.Person is not null && ForOrganisers(by) is not null && (registration.Details is null || !IsCoOrganiser(by))
                 ? ActivityRefusals.ForOthers
                 : registration.Person is null && by.Person is null ? ActivityRefusals.NeedsAPerson
-                : earlier.Any(it => Seats.Find(it) is { IsActive: true }) ? ActivityRefusals.AlreadyRegistered
+                : earlier.Any(it => Seats.Find(it) is { } one && IsExpected(one, now)) ? ActivityRefusals.AlreadyRegistered
                 : CannotTake(by, who, now));
         return refusal is not null ? refusal : new Registered(
-            id, who.Mode, who.Party, who.ShareOf, !Seats.Deciding(who)!.HasRoomFor(who, Rules.MostPasses), repeats?.Id)
+            id, who.Mode, who.Party, who.ShareOf, !Seats.Of(who.Mode)!.HasRoomFor(who, Rules.MostPasses))
         {
-            IsConcealed = who.IsConcealed, EnteredWith = registration.Person is null ? null : by.Key,
+            RepeatOf = repeats is { IsKnownToCaller: true } ? repeats.Id : null,
+            DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
+            EnteredWith = registration.Person is null ? null : by.Key,
         };
     }
 
     /// <summary>
-    /// Cancels a registration before the activity starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
+    /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
     /// checks which of them calls.
     /// </summary>
     public Decision<ActivityEvent> Cancel(RegistrationId id, bool isOwn, DateTimeOffset now) => Seats.Find(id) switch
@@ -72,22 +72,10 @@ internal sealed partial record Activity
         null => ActivityRefusals.NoRegistration,
         { State: RegistrationState.Cancelled } => Decision.AlreadySo,
         _ when TookPlace(now) => ActivityRefusals.CountsStay,
-        { } who => Ended([who], isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
+        { } who => Ended(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
     };
 
-    /// <summary>Cancels a registration together with its concealed repeats, which can have outlasted it. For organisers who erase the person.</summary>
-    public Decision<ActivityEvent> CancelWithRepeats(RegistrationId id, DateTimeOffset now)
-    {
-        if (Seats.Find(id) is not { } who)
-        {
-            return ActivityRefusals.NoRegistration;
-        }
-
-        var open = Seats.RepeatsOf(id).Where(it => it.IsConcealed).Prepend(who).Where(it => it.State != RegistrationState.Cancelled).ToArray();
-        return open.Length == 0 ? Decision.AlreadySo : TookPlace(now) ? ActivityRefusals.CountsStay : Ended(open, SeatCause.Removal, now);
-    }
-
-    /// <summary>Ends the registrations of erased people, and gives their seats to the waiting list. After the beginning they stay in the counts.</summary>
+    /// <summary>Ends the registrations of erased people, and gives their seats to the waiting list. From the last day on they stay in the counts.</summary>
     public Decision<ActivityEvent> Release(ImmutableArray<RegistrationId> erased, DateTimeOffset now)
     {
         if (TookPlace(now))
@@ -95,7 +83,7 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var given = erased.Select(Seats.Find).OfType<Registration>().Where(it => it.IsActive)
+        var given = erased.Select(Seats.Find).OfType<Registration>().Where(it => IsExpected(it, now))
             .Aggregate(SeatAllocation.Nothing(Seats), (so, who) => so.Put(Erased(who)));
         return Recorded(IsTaking(now) && !given.Changed.IsEmpty ? Giving(now).FillFreeSeats(given, SeatCause.Withdrawal) : given);
     }
@@ -127,8 +115,8 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var (then, pool) = (who with { Party = party }, Seats.Deciding(who));
-        return !who.IsActive ? ActivityRefusals.RegistrationOver
+        var (then, pool) = (who with { Party = party }, Seats.Of(who.Mode));
+        return !IsExpected(who, now) ? ActivityRefusals.RegistrationOver
             : !IsRegistrationOpen || pool is null ? ActivityRefusals.NotOpen
             : party > Rules.LargestParty || !pool.CanEverFit(then) ? ActivityRefusals.PartyTooLarge
             : who.HasSeats && party > who.Party && !HasRoomToGrow(pool, who, then) ? ActivityRefusals.GroupFull
@@ -138,7 +126,7 @@ internal sealed partial record Activity
 
     /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
     private bool HasRoomToGrow(Pool pool, Registration who, Registration then) =>
-        who.IsApparent ? pool.Leave(who.AsNewcomer()).HasRoomFor(then, Rules.MostPasses)
+        who.RepeatOf is null ? pool.Leave(who).HasRoomFor(then, Rules.MostPasses)
             : pool.HasRoomFor(then with { Party = then.Party - who.Party }, Rules.MostPasses);
 
     /// <summary>Confirms the mode of attendance after a format or schedule change, or switches to the other mode.</summary>
@@ -149,7 +137,7 @@ internal sealed partial record Activity
             return ActivityRefusals.NoRegistration;
         }
 
-        var refusal = !who.IsActive ? ActivityRefusals.RegistrationOver : !IsTaking(now) ? ActivityRefusals.NotOpen : Seats.Of(mode) is null
+        var refusal = !IsExpected(who, now) ? ActivityRefusals.RegistrationOver : !IsTaking(now) ? ActivityRefusals.NotOpen : Seats.Of(mode) is null
             ? ActivityRefusals.NoSuchMode : null;
         if (refusal is not null)
         {
@@ -163,11 +151,12 @@ internal sealed partial record Activity
 
         // A registration that switches modes goes to the end of the order there.
         var there = who with { Order = Seats.NextOrder, Mode = mode, OfferUntil = null, ChooseUntil = null, Cause = SeatCause.Switched };
-        var hasRoom = Seats.Deciding(there)!.HasRoomFor(there, Rules.MostPasses);
+        var hasRoom = Seats.Of(mode)!.HasRoomFor(there, Rules.MostPasses);
+        var seated = who.State == RegistrationState.Attended ? who.State : RegistrationState.Registered;
         return !Seats.Of(mode)!.CanEverFit(there) ? ActivityRefusals.PartyTooLarge
             : who.HasSeats && !hasRoom ? ActivityRefusals.ModeFull
             : Recorded(Giving(now).FillFreeSeats(
-                SeatAllocation.Nothing(Seats).Put(there with { State = hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted }),
+                SeatAllocation.Nothing(Seats).Put(there with { State = hasRoom ? seated : RegistrationState.Waitlisted }),
                 SeatCause.Switched));
     }
 
@@ -216,7 +205,8 @@ internal sealed partial record Activity
     public Refusal? CannotCertify(RegistrationId id) => Seats.Find(id) switch
     {
         null => ActivityRefusals.NoRegistration,
-        { State: RegistrationState.Attended } who => CertificateAfter is { } needed && DaysOf(who) is { IsEmpty: false } days && days.Length < needed
+        ({ State: RegistrationState.Attended } or { LeftAfterAttending: true }) and var who =>
+            CertificateAfter is { } needed && DaysOf(who) is { IsEmpty: false } days && days.Length < needed
             ? ActivityRefusals.TooFewDays(days.Length, Days.Length, needed) : null,
         _ => ActivityRefusals.NotAttended,
     };
@@ -236,6 +226,11 @@ internal sealed partial record Activity
                 events.Add(change);
                 it = it.With(change);
             }
+        }
+
+        if (HasRepeatsToConvert && Phase < ActivityPhase.Held)
+        {
+            Add([ConvertRepeats(now)]);
         }
 
         if (SharesUntil <= now && Halt == ActivityHalt.None && Phase < ActivityPhase.Held)
@@ -267,32 +262,35 @@ internal sealed partial record Activity
         IsTaking(now) ? Changes(Seats, Giving(now).FillFreeSeats(SeatAllocation.Nothing(Seats), cause)) : [];
 
     /// <summary>True if the public sees a free seat.</summary>
-    private bool HasSeat => Enum.GetValues<AttendanceMode>().Select(Seats.Apparent).OfType<Pool>().Any(pool =>
+    private bool HasSeat => Enum.GetValues<AttendanceMode>().Select(Seats.Of).OfType<Pool>().Any(pool =>
         pool.HasRoomFor(new(default, Seats.NextOrder, AttendanceMode.Physical, 1, null, RegistrationState.Registered, SeatCause.Free), Rules.MostPasses));
 
     /// <summary>True while registration is open, which is when seats are given.</summary>
     [JsonIgnore]
     public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHalt.None;
 
-    /// <summary>True from the start time on, unless the activity was postponed or cancelled.</summary>
-    private bool TookPlace(DateTimeOffset now) => Phase >= ActivityPhase.Held || (Halt == ActivityHalt.None && HasBegun(now));
+    /// <summary>True from the start of the last day on, unless the activity was postponed or cancelled.</summary>
+    private bool TookPlace(DateTimeOffset now) => Phase >= ActivityPhase.Held || (Halt == ActivityHalt.None && HasBegun(now) && NextStart(now) is null);
 
-    private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && now < Times.Starts;
+    private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && NextStart(now) is not null;
+
+    private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpCloses(Facts!);
 
     /// <summary>How long before the start organisers can record attendance.</summary>
     private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);
 
-    /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start time.</summary>
+    /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start of the next day.</summary>
     private SeatAllocator Giving(DateTimeOffset now) =>
-        new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Times.Starts));
+        new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), NextStart(now)));
 
-    private DateTimeOffset ChooseBy(DateTimeOffset now) => Earlier(now.AddDays(Rules.ChoiceDays), Times.Starts);
+    private DateTimeOffset ChooseBy(DateTimeOffset now) => Earlier(now.AddDays(Rules.ChoiceDays), NextStart(now) ?? Times.Ends);
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
 
     private Refusal? CannotTake(Caller by, Registration who, DateTimeOffset now) =>
         // organisers can add people who arrive without a registration
-        !IsTaking(now) && !(IsRegistrationOpen && ForOrganisers(by) is null) ? ActivityRefusals.NotOpen
+        !TakesSignUps(now) && !(IsRegistrationOpen && ForOrganisers(by) is null) ? ActivityRefusals.NotOpen
+        : Facts!.Profile.SignUpUrl is not null && ForOrganisers(by) is not null && !IsCoOrganiser(by) ? ActivityRefusals.NotOpen
         : Seats.Of(who.Mode) is not { } pool ? ActivityRefusals.NoSuchMode
         : who.Party > Rules.LargestParty || !pool.CanEverFit(who) ? ActivityRefusals.PartyTooLarge
         : who.ShareOf is { } share && pool.Plan.Shares.All(it => it.Centre != share) ? ActivityRefusals.NoSuchShare
@@ -324,15 +322,16 @@ internal sealed partial record Activity
     private static SeatAllocation Forgetting(SeatAllocation given, DateTimeOffset now) =>
         given.Seats.ForgottenBy(now).ToArray().Aggregate(given, (so, who) => so.Put(who with { Cause = SeatCause.Erased }));
 
-    private Decision<ActivityEvent> Ended(Registration[] ending, SeatCause cause, DateTimeOffset now)
+    private Decision<ActivityEvent> Ended(Registration who, SeatCause cause, DateTimeOffset now)
     {
-        var given = ending.Aggregate(SeatAllocation.Nothing(Seats), (so, who) => Without(so, who, cause, now));
+        var withDays = DaysOf(who) is { IsEmpty: false } days ? who with { Days = days } : who;
+        var given = Without(SeatAllocation.Nothing(Seats), withDays, cause, now);
         return Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(given, cause) : given);
     }
 
-    /// <summary>Cancels a registration and its repeats. Concealed ones go on, because their makers would learn that the person had signed up.</summary>
+    /// <summary>Cancels a registration and its repeats.</summary>
     private static SeatAllocation Without(SeatAllocation given, Registration who, SeatCause cause, DateTimeOffset now) =>
-        given.Seats.RepeatsOf(who.Id).Where(it => it is { IsActive: true, IsConcealed: false }).Prepend(who).ToArray().Aggregate(
+        given.Seats.RepeatsOf(who.Id).Where(it => it.IsActive).Prepend(who).ToArray().Aggregate(
             given, (so, it) => so.Put(it with { State = RegistrationState.Cancelled, OfferUntil = null, ChooseUntil = null, Cause = cause, Left = now }));
 
     private Decision<ActivityEvent> Recorded(SeatAllocation given) => Changes(Seats, given);
@@ -354,5 +353,5 @@ internal sealed partial record Activity
 
 /// <summary>The registration that somebody has already who is registered again.</summary>
 /// <param name="Id">Its id.</param>
-/// <param name="IsKnownToCaller">True if whoever registers them again may know of it.</param>
+/// <param name="IsKnownToCaller">True if whoever registers them again may know of it. Only then does the new one take no seat.</param>
 internal sealed record FirstRegistration(RegistrationId Id, bool IsKnownToCaller);

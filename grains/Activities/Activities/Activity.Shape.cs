@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -21,41 +22,54 @@ internal sealed partial record Activity
     /// <param name="change">The requested change.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="now">The current time.</param>
-    public Decision<ActivityEvent> Reshape(Caller by, long? basedOn, ShapeChange change, string reasonHash, DateTimeOffset now)
+    /// <param name="surroundings">The houses, if the place may change.</param>
+    public Decision<ActivityEvent> Reshape(
+        Caller by, long? basedOn, ShapeChange change, string reasonHash, DateTimeOffset now, Surroundings? surroundings = null)
     {
-        if (change.Meeting is { } meeting && meeting != (Facts?.Meeting ?? ""))
-        {
-            return Change(by, basedOn, ActivityChange.None with { Meeting = meeting }, ActivityContext.Nothing, now)
-                .Then(events => With(events).Reshape(by, basedOn: null, change with { Meeting = null }, reasonHash, now));
-        }
-
         if ((ForOrganisers(by) ?? Stale(basedOn) ?? ShapeChangeFields.All.Check(change)) is { } refused)
         {
             return refused;
         }
 
-        return IsOnlyReason(change) && reasonHash != ReasonHash ? CorrectReason(reasonHash, now) : ChangeShape(by, change, reasonHash, now);
+        var profile = Facts!.Profile with
+        {
+            Place = change.Place is "" ? null : change.Place ?? Facts.Profile.Place,
+            Location = change.Location ?? Facts.Profile.Location,
+        };
+        var hasOtherPlace = profile != Facts.Profile;
+        var hasOtherMeeting = change.Meeting is { } meeting && meeting != (Facts.Meeting ?? "");
+        var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
+        var context = ActivityContext.Nothing with { Surroundings = surroundings ?? Surroundings.None };
+        var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
+        return !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
+            ? edited.Then(_ => CorrectReason(reasonHash, now))
+            : edited.Then(events => With(events).ChangeShape(by, change, reasonHash, hasOtherPlace, now));
     }
 
-    private Decision<ActivityEvent> ChangeShape(Caller by, ShapeChange change, string reasonHash, DateTimeOffset now)
+    private Decision<ActivityEvent> ChangeShape(Caller by, ShapeChange change, string reasonHash, bool hasOtherPlace, DateTimeOffset now)
     {
         var halts = change.To is ActivityShape.Postponed or ActivityShape.Cancelled;
-        var (times, mistimed) = NewTimes(change, now, halts);
+        var schedule = Rescheduled(change, now, halts);
+        var times = schedule.Value?.Times;
         var format = change.To switch { ActivityShape.Physical => ActivityFormat.Physical, ActivityShape.Digital => ActivityFormat.Digital,
             ActivityShape.Hybrid => ActivityFormat.Hybrid, _ => Format };
         var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now));
         var refusal = Phase >= ActivityPhase.Held ? ActivityRefusals.IsOver
             : string.IsNullOrWhiteSpace(change.Reason) ? ActivityRefusals.NoReason
-            : mistimed ?? unplanned ?? (times == Times ? null : ActivityDraft.Check(times!, Programme(times!)))
+            : schedule.Refusal ?? unplanned ?? UnseatsWhoAttended(seats!)
                 ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var moved = times != Times;
-        ActivityReshaped reshaped = new(change.To, format, times!, Programme(times!), change.Unanswered, reasonHash, now);
-        var isSameShape = Halt == With(reshaped).Halt && format == Format && !moved;
+        var isRescheduled = !schedule.Value!.Equals(Facts);
+        var moved = isRescheduled && change.Starts is not null;
+        ActivityReshaped reshaped = new(change.To, format, times!, schedule.Value.Programme, change.Unanswered, reasonHash, now)
+        {
+            HasOtherPlace = hasOtherPlace,
+        };
+        var isSameShape = Halt == With(reshaped).Halt && format == Format && !isRescheduled && !hasOtherPlace;
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersBesides(by) };
         return isSameShape && seats == Planned ? CorrectReason(reasonHash, now)
             : Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
@@ -82,6 +96,12 @@ internal sealed partial record Activity
         {
             yield return change;
         }
+
+        // An activity that was over at the upgrade has kept its concealed repeats, and can get a new date.
+        if ((reshaped with { Seats = given.Seats }).ConvertRepeats(now) is { Repeats.IsEmpty: false } converted)
+        {
+            yield return converted;
+        }
     }
 
     /// <summary>Puts offered seats back on the waiting list and ends all pending choices.</summary>
@@ -105,43 +125,40 @@ internal sealed partial record Activity
     private SeatAllocation Rehoused(SeatAllocation given, bool moved, bool asksAgain, DateTimeOffset now)
     {
         var (giving, until) = (Giving(now), ChooseBy(now));
+        var attended = given.Seats.All.Values.Where(it => it.State == RegistrationState.Attended || it.LeftAfterAttending);
+        foreach (var who in attended.Where(it => Seats.Of(it.Mode) is null))
+        {
+            var cause = who.Cause == SeatCause.Erased ? who.Cause : SeatCause.Reshaped;
+            given = given.Put(who with { Mode = OtherThan(who.Mode), Cause = cause });
+        }
+
         foreach (var who in given.Seats.All.Values.Where(it => it.IsActive && Seats.Of(it.Mode) is null))
         {
-            var mode = who.Mode == AttendanceMode.Physical ? AttendanceMode.Digital : AttendanceMode.Physical;
-            given = giving.Come(given, who with { Mode = mode, OfferUntil = null, ChooseUntil = until, Cause = SeatCause.Reshaped });
+            given = giving.Come(given, who with { Mode = OtherThan(who.Mode), OfferUntil = null, ChooseUntil = until, Cause = SeatCause.Reshaped });
         }
 
         var displaced = Enum.GetValues<AttendanceMode>().Aggregate(given, (so, mode) => Seating.SeatAllocator.TakeBack(so, mode, SeatCause.Reshaped));
         var asked = displaced.Changed[given.Changed.Length..].Aggregate(displaced, (so, who) => so.Put(who with { ChooseUntil = until }));
         var reminded = moved ? Reminded(asked, until, it => true) : asksAgain ? Reminded(asked, until, it => it.ChooseUntil is not null) : asked;
-        return Phase == ActivityPhase.Open ? giving.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
+        reminded = WithOffersUntilNextDay(reminded, now);
+        return IsTaking(now) ? giving.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
-    /// <summary>Asks the matching registrants to choose until the given time. Offers expire at the new start time at the latest.</summary>
-    private SeatAllocation Reminded(SeatAllocation given, DateTimeOffset until, Func<Registration, bool> isIncluded) =>
-        given.Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && (it.ChooseUntil != until || it.OfferUntil > Times.Starts)).Aggregate(
-        given,
-        (so, who) =>
-            so.Put(who with { ChooseUntil = until, OfferUntil = who.OfferUntil is { } offered ? Earlier(offered, Times.Starts) : null,
-            Cause = SeatCause.Reshaped }));
+    /// <summary>Asks the matching registrants to choose until the given time.</summary>
+    private static SeatAllocation Reminded(SeatAllocation given, DateTimeOffset until, Func<Registration, bool> isIncluded) =>
+        given.Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && it.ChooseUntil != until)
+            .Aggregate(given, (so, who) => so.Put(who with { ChooseUntil = until, Cause = SeatCause.Reshaped }));
 
-    private (PlannedTime? Times, Refusal? Refusal) NewTimes(ShapeChange change, DateTimeOffset now, bool halts)
+    private static AttendanceMode OtherThan(AttendanceMode mode) =>
+        mode == AttendanceMode.Physical ? AttendanceMode.Digital : AttendanceMode.Physical;
+
+    private Refusal? UnseatsWhoAttended(PlannedSeats seats)
     {
-        if (change.Starts is null)
-        {
-            return change.Ends is not null ? (null, halts ? ActivityRefusals.DateOfNothing : ActivityRefusals.NoTime)
-                : !halts && Phase == ActivityPhase.Open && Times.Starts <= now ? (null, ActivityRefusals.DateToCome)
-                : (Times, null);
-        }
-
-        var (starts, notStarts) = Oslo.InstantOf(change.Starts);
-        var (ends, notEnds) = change.Ends is { } given ? Oslo.InstantOf(given) : (null, null);
-        return halts ? (null, ActivityRefusals.DateOfNothing)
-            : (notStarts ?? notEnds) is { } refusal ? (null, refusal)
-            : starts <= now ? (null, ActivityRefusals.DateToCome)
-            : (ends ?? EndFrom(starts!.Value)) is not { } end ? (null, ActivityRefusals.NoTime)
-            : end <= starts ? (null, ActivityRefusals.EndsBefore)
-            : (new(starts, end, null), null);
+        PoolPlan? PlanOf(AttendanceMode mode) => mode == AttendanceMode.Physical ? seats.Physical : seats.Digital;
+        var byMode = Seats.All.Values.Where(it => it is { State: RegistrationState.Attended, HoldsSeats: true })
+            .GroupBy(it => PlanOf(it.Mode) is null ? OtherThan(it.Mode) : it.Mode, it => it.Party);
+        var isTooFew = seats != Planned && byMode.Any(it => it.Sum() > PlanOf(it.Key)?.Capacity);
+        return isTooFew ? ActivityRefusals.FewerSeatsThanAttend : null;
     }
 
     private DateTimeOffset? EndFrom(DateTimeOffset starts) => Times is { Starts: { } from, Ends: { } to } ? Oslo.Moved(to, from, starts) : null;

@@ -140,7 +140,8 @@ internal sealed partial record Activity
     public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
     {
         var seat = IsCommissioner(by) ? null
-            : registrations.Select(Seats.Find).FirstOrDefault(it => it is { State: RegistrationState.Registered or RegistrationState.Attended })?.Id;
+            : registrations.Select(Seats.Find).FirstOrDefault(it =>
+                it is { State: RegistrationState.Registered or RegistrationState.Attended } or { LeftAfterAttending: true })?.Id;
         return new(
             State, Halt == ActivityHalt.None && HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by), seat, Facts!.Profile.Language,
             ActivityRows.Dated(Times), IsPublic)
@@ -170,6 +171,7 @@ internal sealed partial record Activity
         {
             Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
             TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
+            History = HistoryAfter(it.Facts.Times, it.Facts.Programme, it.At),
         }).Announced(it.At),
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
         OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
@@ -193,6 +195,7 @@ internal sealed partial record Activity
             Sequence = IsPublic ? Sequence + 1 : Sequence, Unanswered = it.Unanswered,
             Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes, Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
             Unaware = it.Told ?? Unaware,
+            History = HistoryAfter(it.Times, it.Programme, it.At),
         }).Announced(it.At),
         ActivityReasonCorrected it => Revised(it.At) with
         {
@@ -207,11 +210,26 @@ internal sealed partial record Activity
         Registered it => this with
         {
             IsForgotten = false,
+            HasRepeatsToConvert = HasRepeatsToConvert || it.IsConcealed,
             Seats = Seats.Put(new(
                 it.Registration, Seats.NextOrder, it.Mode, it.Party, it.ShareOf, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
-                SeatCause.Free) { RepeatOf = it.RepeatOf, IsConcealed = it.IsConcealed, EnteredWith = it.EnteredWith }),
+                SeatCause.Free)
+            {
+                RepeatOf = it.RepeatOf,
+                IsConcealed = it.IsConcealed,
+                EnteredWith = it.EnteredWith,
+                DuplicateOf = it.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
+            }),
         },
         SeatsChanged it => this with { Seats = it.Changes.Aggregate(Seats, After) },
+        ScheduleChanged it =>
+            this with { Unaware = [.. Unaware.Union(it.Told)], Revision = it.Revision, Sequence = it.Sequence, Changed = it.At },
+        ParticipantsNotified it => this with { Seats = it.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, it)) },
+        RepeatsConverted it => this with
+        {
+            Seats = it.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, it.At)),
+            HasRepeatsToConvert = false,
+        },
         RegistrantsForgotten => this with { IsForgotten = true },
         DoorLinkMade it => this with { Door = it.Key },
         DoorLinkWithdrawn => this with { Door = null },
@@ -256,8 +274,13 @@ internal sealed record PastFormatChange(ActivityShape To, DateTimeOffset At, str
 /// <param name="IsResumed">The activity takes place after a postponement or cancellation.</param>
 /// <param name="HasOtherFormat">The format changed.</param>
 /// <param name="IsMoved">The date changed.</param>
-internal sealed record Reshaping(bool IsResumed, bool HasOtherFormat, bool IsMoved)
+/// <param name="HasOtherPlace">The place changed.</param>
+internal sealed record Reshaping(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
 {
-    public static Reshaping Of(Activity before, ActivityReshaped change) =>
-        new(before.Halt != ActivityHalt.None, change.Format != before.Format, change.Times != before.Times);
+    public static Reshaping Of(Activity before, ActivityReshaped change) => new(
+        IsResumed: before.Halt != ActivityHalt.None,
+        HasOtherFormat: change.Format != before.Format,
+        IsMoved: change.Times != before.Times
+            || !change.Programme.Select(it => it.Starts).SequenceEqual(before.Facts!.Programme.Select(it => it.Starts)),
+        change.HasOtherPlace);
 }

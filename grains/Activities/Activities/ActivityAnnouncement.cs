@@ -22,9 +22,11 @@ internal static partial class ActivityAnnouncement
     /// <param name="of">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>
-    public static UpdateText Of(Activity of, IReadOnlyList<string> organisers, string? reason)
+    /// <param name="house">The name of the centre in whose house it is.</param>
+    public static UpdateText Of(Activity of, IReadOnlyList<string> organisers, string? reason, string? house = null)
     {
         var (words, profile) = (new AnnouncementWords(of.Facts!.Profile.Language), of.Facts.Profile);
+        var place = house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
         var heading = of.Halt switch
         {
             ActivityHalt.Cancelled => $"{words.Cancelled}: {profile.Title}",
@@ -37,9 +39,10 @@ internal static partial class ActivityAnnouncement
             of.Reshaping is null ? null : Labelled(words.Reason, reason),
             $"{words.Kind(profile.Kind)}.",
             of.Halt == ActivityHalt.Postponed ? null : Labelled(words.When, words.TimeOf(of.Times)),
-            Labelled(words.Where, Place(of.Format, profile.Place, words)),
+            Labelled(words.Where, Place(of.Format, place, words)),
             Labelled(organisers.Count == 1 ? words.Organiser : words.Organisers, words.Enumerate(organisers)),
-            of.IsRegistrationOpen ? words.IsOpen : null,
+            Labelled(words.Price, profile.Price),
+            of.IsRegistrationOpen ? words.IsOpenUntil(of.Facts.SignUpUntil) : null,
             .. (profile.Summary ?? "").Split('\n').Select(Line),
             profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null,
         ];
@@ -56,7 +59,8 @@ internal static partial class ActivityAnnouncement
             it.IsResumed ? words.IsResumed : null,
             it.HasOtherFormat ? words.Became(of.Format) : null,
             it.IsMoved ? words.IsMoved : null,
-            it is { IsResumed: false, HasOtherFormat: false, IsMoved: false } ? words.HasOtherSeats : null,
+            it.HasOtherPlace ? words.HasOtherPlace : null,
+            it is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false } ? words.HasOtherSeats : null,
         }.OfType<string>()),
     };
 

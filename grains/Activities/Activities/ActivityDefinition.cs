@@ -24,7 +24,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public ImmutableArray<string> Tables { get; } =
         ["activity_row", "activity_label", "activity_notice", "registration_notice", AttendanceRows.Table, "change", Deadlines.Table, SearchDocument.Table,
-            PictureUses.Table];
+            PictureUses.Table, FollowUpRows.Table];
 
     public ImmutableArray<string> Writing { get; } = ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
@@ -37,7 +37,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         "reason",
     ]);
 
-    public int SnapshotForm => 3;
+    public int SnapshotForm => 4;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 
@@ -78,6 +78,10 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
         PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
         PrivateLinkReplaced it => $"replaced the private link of {it.Registration} for the activity {id}",
+        ScheduleChanged => $"changed what applies to the coming days of the activity {id}",
+        ParticipantsNotified it => $"notified {it.Registrations.Length} of the participants of the activity {id}",
+        ParticipantContacted => $"contacted a participant of the activity {id}",
+        RepeatsConverted => $"made the repeated sign-ups for the activity {id} registrations of their own",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
 
@@ -101,6 +105,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
         OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
         Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown or PrivateLinkReplaced => happened.After.Organisers,
+        ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
         _ => happened.After.Parties,
     };
 
@@ -109,6 +114,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         .. ActivityRows.Of(happened),
         .. ActivityRows.Notices(happened),
         .. AttendanceRows.Of(happened),
+        .. FollowUpRows.Of(happened),
         .. ActivityNotices.Of(happened),
         .. Change(happened),
         .. PictureUses.Rows(Name, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
@@ -161,6 +167,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReported => "activity.reported",
             ActivityReshaped => "activity.reshaped",
             ActivityChanged or ActivityReasonCorrected or SeatsPlanned or SharesReleased or OrganiserAccepted or OrganiserWithdrew => "activity.changed",
+            ScheduleChanged => "activity.changed",
             _ when it.Before.State != it.After.State => "activity.changed",
             _ => null,
         };

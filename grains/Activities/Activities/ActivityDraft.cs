@@ -66,6 +66,8 @@ internal static class ActivityDraft
         : !Activity.Languages.Contains(profile.Language) ? ActivityRefusals.UnknownLanguage
         : profile.Series is { } series && !IdShape.IsSlug(series) ? ActivityRefusals.NotASeries
         : profile.Url is { } url && !HttpUrl.Is(url) ? ActivityRefusals.NotAnAddress
+        : profile.SignUpUrl is { } signUp && !HttpUrl.Is(signUp) ? ActivityRefusals.NotASignUpAddress
+        : profile.Price is { } price && !OneLine.Is(price) ? ActivityRefusals.NotOneLine
         : !profile.Topics.All(it => RecoveryTopic.Keys.Contains(it)) ? ActivityRefusals.UnknownTopic
         : null;
 

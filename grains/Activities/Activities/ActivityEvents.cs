@@ -32,6 +32,10 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(DoorLinkWithdrawn), "activity.door_link_withdrawn")]
 [JsonDerivedType(typeof(PrivateLinkShown), "activity.private_link_shown")]
 [JsonDerivedType(typeof(PrivateLinkReplaced), "activity.private_link_replaced")]
+[JsonDerivedType(typeof(ScheduleChanged), "activity.schedule_changed")]
+[JsonDerivedType(typeof(ParticipantsNotified), "activity.participants_notified")]
+[JsonDerivedType(typeof(ParticipantContacted), "activity.participant_contacted")]
+[JsonDerivedType(typeof(RepeatsConverted), "activity.repeats_converted")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -97,7 +101,34 @@ internal sealed record ActivityReshaped(
     /// <summary>The organisers that get a task about it: all but the one that made the change. Null if there are none, or if only the seats changed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ImmutableArray<OrganisationId>? Told { get; init; }
+
+    /// <summary>True if the place changed in the same transaction.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOtherPlace { get; init; }
+
+    /// <summary>True if <see cref="ParticipantsNotified"/> says who is told. Before release 0.6.0, everybody was.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCompared { get; init; }
 }
+
+/// <summary>Coming days differ after an edit, or after a change to the house or the offering.</summary>
+/// <param name="Told">The organisers that get a task about it.</param>
+/// <param name="Revision">The activity's revision afterwards. An edit in the same transaction has raised it already.</param>
+/// <param name="Sequence">The same for its sequence number in calendars.</param>
+/// <param name="At">The time of the change.</param>
+internal sealed record ScheduleChanged(ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>Something differs for these participants, who get an e-mail or a call.</summary>
+internal sealed record ParticipantsNotified(
+    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>An organiser has contacted a participant.</summary>
+internal sealed record ParticipantContacted(RegistrationId Registration, FollowUpKind Kind) : ActivityEvent;
+
+/// <summary>Concealed repeats of earlier releases became registrations of their own. Empty if the activity was over.</summary>
+internal sealed record RepeatsConverted(ImmutableArray<ConvertedRepeat> Repeats, DateTimeOffset At) : ActivityEvent;
+
+internal sealed record ConvertedRepeat(RegistrationId Registration, RegistrationState State);
 
 /// <summary>The last format or schedule change got another reason. Nobody is notified.</summary>
 internal sealed record ActivityReasonCorrected(string ReasonHash, DateTimeOffset At) : ActivityEvent;
@@ -129,6 +160,9 @@ internal sealed record Registered(
     /// <inheritdoc cref="Seating.Registration.EnteredWith"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyId? EnteredWith { get; init; }
+
+    /// <summary>A registration that seems to be the same person's.</summary>
+    public RegistrationId? DuplicateOf { get; init; }
 }
 
 /// <summary>Registrations changed their state, in this order.</summary>
@@ -209,10 +243,13 @@ internal sealed record ActivityFacts(ActivityProfile Profile, PlannedTime Times,
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? MovedFrom { get; init; }
 
+    /// <summary>The last day for signing up; null if sign-up closes at the start.</summary>
+    public DateOnly? SignUpUntil { get; init; }
+
     public bool Equals(ActivityFacts? other) =>
         other is not null && Profile == other.Profile && Times == other.Times && Programme.SequenceEqual(other.Programme)
-        && (Meeting, IsUnlisted, CertificateAfter, Welcome, MovedFrom)
-            == (other.Meeting, other.IsUnlisted, other.CertificateAfter, other.Welcome, other.MovedFrom);
+        && (Meeting, IsUnlisted, CertificateAfter, Welcome, MovedFrom, SignUpUntil)
+            == (other.Meeting, other.IsUnlisted, other.CertificateAfter, other.Welcome, other.MovedFrom, other.SignUpUntil);
 
     public override int GetHashCode() => HashCode.Combine(Profile, Times, Programme.Length);
 }

@@ -42,7 +42,7 @@ internal sealed partial class ActivityGrain
         Command command, OrganisationId centre, RegistrantDetails details, int party, DateOnly? day, CancellationToken cancellation)
     {
         var entered = await Enter(command, Journal.Durable.State.AdmissionFor(centre, details, party), cancellation);
-        if (entered is not { Succeeded: true, Value.Id: var id })
+        if (entered is not { Succeeded: true, Value.Id: var id } || Journal.Durable.State.IsBetweenDays(Clock.Now()))
         {
             return entered;
         }
@@ -133,13 +133,13 @@ internal sealed partial class ActivityGrain
             return no;
         }
 
-        // Somebody else can have made the first sign-up or a concealed repeat. Only organisers can tell that all are one person's.
+        // Somebody else can have made the first sign-up or a concealed repeat of an earlier release. Only organisers can tell that all are one person's.
         var isWholePerson = !isOwn && ReadsParticipants(command.By);
         var repeats = Journal.Durable.State.Seats.RepeatsOf(id).Where(it => isWholePerson || !it.IsConcealed);
         var forget = Registrants.Forget([id, .. repeats.Select(it => it.Id)]);
         var cancelled = await Record(
             isOwn ? registrants.Nobodys(command) : command,
-            it => isWholePerson ? it.CancelWithRepeats(id, Clock.Now()) : it.Cancel(id, isOwn, Clock.Now()), new([], forget), cancellation);
+            it => it.Cancel(id, isOwn, Clock.Now()), new([], forget), cancellation);
         if (!cancelled.Succeeded)
         {
             if (cancelled.Refusal != ActivityRefusals.CountsStay)
@@ -180,7 +180,7 @@ internal sealed partial class ActivityGrain
         details.Email is { } email ? EmailAddress.IsPossible(email) : details.Phone?.Count(char.IsAsciiDigit) >= ShortestNumber;
 
     /// <summary>Sends the private link.</summary>
-    private Statement Confirm(RegistrationId registration) => SignUpMailer.Confirm(registration, Clock.Now());
+    private Statement Confirm(RegistrationId registration) => ParticipantMail.Add(registration, ParticipantMail.SignedUp, Clock.Now());
 
     private static string? Corrected(string? now, string? to) => to is null ? now : to.Length == 0 ? null : to;
 

@@ -50,7 +50,7 @@ internal sealed partial class ActivityGrain
 
         // A key that only writes can have used the same id again, because it must not learn of the first use.
         var open = earlier.Where(it => it.State != RegistrationState.Cancelled)
-            .OrderByDescending(it => IsSame(known[it.Id], sent)).ThenBy(it => it.RepeatOf is not null);
+            .OrderByDescending(it => IsSame(known[it.Id], sent)).ThenBy(it => it.RepeatOf is not null).ThenBy(it => it.DuplicateOf is not null);
         if (open.FirstOrDefault() is { } there)
         {
             var who = known[there.Id];

@@ -8,8 +8,8 @@ namespace NetworkBackend.Activities;
 internal sealed partial class ActivityGrain
 {
     /// <summary>
-    /// Registers somebody whom the organisation sends for the first time. Whoever has a seat already keeps that one. If somebody else registered them, and the
-    /// caller may not know or has an external id of its own, this becomes a repeated registration, which takes no seat.
+    /// Registers somebody whom the organisation sends for the first time. Whoever has a seat already keeps that one. A caller who may not know of it
+    /// makes a registration like any other. One who may, and has an external id of its own, makes a repeat, which takes no seat.
     /// </summary>
     private async Task<Outcome<RegistrationView>> EnterOnce(Command command, PersonId person, NewRegistration sent, CancellationToken cancellation)
     {

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities.Access;
-using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -34,7 +33,7 @@ internal sealed partial class ActivityGrain
         // Whoever has only the seat link must neither get the participant's own link, nor end it.
         var isSeatOnly = who.LinkOf(command.By) == LinkKind.Seat;
         var links = isSeatOnly ? who.Links with { Seat = registrants.Links.New(id, LinkKind.Seat, command) } : NewLinks(command, who);
-        var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, SignUpMail.NewLink);
+        var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, ParticipantMail.NewLink);
         var replaced = await RecordStep(
             command, isOwn, _ => new PrivateLinkReplaced(id), [PrivateLinks.Replace(who, links), .. mail], cancellation);
         var code = registrants.Links.NewCode(id, isOwn && !isSeatOnly ? LinkKind.Own : LinkKind.Seat, command);
@@ -98,21 +97,21 @@ internal sealed partial class ActivityGrain
         var (id, links) = (who.Registration, NewLinks(command, who));
         if (!Contact.HasOtherAddress(who.Details!, then))
         {
-            return [PrivateLinks.Replace(who, links), .. Mail(id, then, SignUpMail.NewLink)];
+            return [PrivateLinks.Replace(who, links), .. Mail(id, then, ParticipantMail.NewLink)];
         }
 
         var mayRead = who.LinkOf(command.By) == LinkKind.Own || ReadsParticipants(command.By);
-        var isToCome = Journal.Durable.State.Seats.Find(id)!.IsActive && !(Journal.Durable.State.Times.Starts <= Clock.Now());
-        var type = isToCome ? SignUpMail.SignedUp : SignUpMail.NewLink;
+        var isToCome = Journal.Durable.State.Seats.Find(id)!.IsActive && Journal.Durable.State.NextStart(Clock.Now()) is not null;
+        var type = isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink;
         return
         [
             PrivateLinks.Replace(who, links with { Mailed = mayRead ? LinkKind.Own : LinkKind.Seat }),
-            MailQueue.Forget(id.Value),
+            ParticipantMail.Forget(id),
             .. Mail(id, then, type),
         ];
     }
 
-    private Statement[] Mail(RegistrationId id, RegistrantDetails? to, string type) => to?.Email is null ? [] : [MailQueue.Add(id.Value, type, Clock.Now())];
+    private Statement[] Mail(RegistrationId id, RegistrantDetails? to, string type) => to?.Email is null ? [] : [ParticipantMail.Add(id, type, Clock.Now())];
 
     private StoredLinks NewLinks(Command command, Registrant who) => who.Links with
     {

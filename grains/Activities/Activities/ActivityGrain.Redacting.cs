@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
@@ -47,7 +46,7 @@ internal sealed partial class ActivityGrain
         DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
           AND NOT EXISTS (
             SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
-            WHERE r.activity = {Id.Value} AND m.type = {SignUpMail.MessageWith(hash)} AND m.next IS NOT NULL)
+            WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageWith(hash)} AND m.next IS NOT NULL)
         """) with { Erases = true, ErasesText = it => it == hash };
 
     /// <summary>The hashes of the texts that are no part of a description.</summary>

@@ -100,7 +100,7 @@ internal sealed partial class ActivityGrain
             var who = known.GetValueOrDefault(registration.Id);
             var view = who?.LinkOf(by) == LinkKind.Own ? View(durable, registration, registrants.ForOwnLink(who))
                 : View(durable, registration) with { IsSeatOnly = true };
-            views.Add(view with { IsMuted = await IsMuted(registration, cancellation) });
+            views.Add(view);
         }
 
         return views.ToImmutable();
@@ -205,7 +205,7 @@ internal sealed partial class ActivityGrain
             // A credential that somebody else made for the person must not tell that they are registered, so only its own registrations count.
             var earlier = isForOther ? await WithinScopes(command.By, all, cancellation)
                 : (await registrants.MadeBy(Id, command.By, cancellation)).Remove(id);
-            var remember = Registrants.Remember(Id, who, all.Length, isConcealed: repeats is { IsKnownToCaller: false });
+            var remember = Registrants.Remember(Id, who, all.Length);
             var outcome = await Record(
                 recorded,
                 it => it.Register(command.By, id, requested, earlier, Clock.Now(), repeats).Unless(tooLong),
@@ -249,6 +249,10 @@ internal sealed partial class ActivityGrain
         Registered it =>
             [new(recorded.Version, 0, recorded.At, it.Registration, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered, it.Mode, it.Party,
             SeatCause.Free)],
+        RepeatsConverted it =>
+            from repeat in it.Repeats.Index()
+            let who = Journal.Durable.State.Seats.Find(repeat.Item.Registration)!
+            select new SeatEntry(recorded.Version, repeat.Index, recorded.At, who.Id, repeat.Item.State, who.Mode, who.Party, SeatCause.Free),
         // A further day of attendance is no decision about seats.
         SeatsChanged it => it.Changes.Index().Where(one => one.Item.Days is not { Length: > 1 }).Select(one => new SeatEntry(
             recorded.Version, one.Index, recorded.At, one.Item.Registration, one.Item.State, one.Item.Mode,
@@ -317,6 +321,7 @@ internal sealed partial class ActivityGrain
 
         var isOwn = who is not null && (who.Person == command.By.Person || who.LinkOf(command.By) is not null);
         var outcome = await Record(isOwn ? registrants.Nobodys(command) : command, it => decide(it, isOwn), extras ?? AppendExtras.None, cancellation);
+        SendMailSoon();
         return outcome.Select(it => View(it, it.State.Seats.Find(id)!));
     }
 }

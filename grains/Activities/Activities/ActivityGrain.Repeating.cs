@@ -4,8 +4,8 @@ using NetworkBackend.Callers;
 namespace NetworkBackend.Activities;
 
 /// <summary>
-/// People who are unsure whether it worked, and sign up again. They keep one seat. Anybody can type their name, so whoever signs up must not learn of the first
-/// registration (ADR 44).
+/// People who are unsure whether it worked, and sign up again. Anybody can type their name, so each sign-up counts like a new
+/// one, and only organisers learn that two seem to be one person's.
 /// </summary>
 internal sealed partial class ActivityGrain
 {
@@ -36,9 +36,10 @@ internal sealed partial class ActivityGrain
     private async Task<ILookup<RegistrationId, RepeatedSignUp>> Repeats(Caller by, IReadOnlyCollection<RegistrationId> of, CancellationToken cancellation)
     {
         var (seats, before) = (Journal.Durable.State.Seats, await BeforeJoining(by, cancellation));
-        var again = of.SelectMany(seats.RepeatsOf).Where(it => !before.Contains(it.Id)).ToArray();
+        var again = of.SelectMany(seats.LaterSignUps).Where(it => !before.Contains(it.Id)).ToArray();
         var known = await registrants.Of([.. again.Select(it => it.Id)], cancellation);
-        return again.ToLookup(it => it.RepeatOf!.Value, it => Repeated(it, seats.First(it.Id)!, known.GetValueOrDefault(it.Id)?.Details));
+        Registration First(Registration later) => seats.Find((later.RepeatOf ?? later.DuplicateOf)!.Value)!;
+        return again.ToLookup(it => First(it).Id, it => Repeated(it, First(it), known.GetValueOrDefault(it.Id)?.Details));
     }
 
     private static RepeatedSignUp Repeated(Registration again, Registration first, RegistrantDetails? details)
@@ -46,25 +47,9 @@ internal sealed partial class ActivityGrain
         var (hasEnded, hasFirstEnded) = (again.State == RegistrationState.Cancelled, first.State == RegistrationState.Cancelled);
         return new(again.Party, details?.Note, IsCancelled: hasEnded && !hasFirstEnded)
         {
-            Answers = details?.Answers, LeftOver = hasFirstEnded && !hasEnded ? details : null,
+            Answers = details?.Answers,
+            LeftOver = again.RepeatOf is not null && hasFirstEnded && !hasEnded ? details : null,
+            Registration = again.RepeatOf is null ? again.Id : null,
         };
-    }
-
-    /// <summary>
-    /// True if e-mails about a repeat would only confuse: the caller who made it knows of the first registration, or an earlier one has the same address. Only
-    /// addresses that were never changed count: two sign-ups with those are one person's also without a third that connects them, so that nothing is revealed.
-    /// </summary>
-    private async Task<bool> IsMuted(Registration registration, CancellationToken cancellation)
-    {
-        if (!registration.IsConcealed)
-        {
-            return registration.RepeatOf is not null;
-        }
-
-        var earlier = Journal.Durable.State.Seats.OfSamePerson(registration.Id).TakeWhile(it => it.Id != registration.Id)
-            .Where(it => it is { IsApparent: true, State: not RegistrationState.Cancelled }).Select(it => it.Id).ToArray();
-        var known = await registrants.Of([registration.Id, .. earlier], cancellation);
-        RegistrantDetails? Unchanged(RegistrationId id) => known.GetValueOrDefault(id) is { Links.Own.Salt: "" } who ? who.Details : null;
-        return Unchanged(registration.Id) is { } own && earlier.Any(it => Unchanged(it) is { } other && !Contact.HasOtherAddress(own, other));
     }
 }

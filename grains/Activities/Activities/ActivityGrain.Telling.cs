@@ -1,4 +1,3 @@
-using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
@@ -19,8 +18,8 @@ internal sealed partial class ActivityGrain
         }
 
         var message = WrittenText.Of("", written.Text.Trim());
-        AppendExtras extras = new([message], SignUpMailer.Tell(With(RegistrationState.Registered, RegistrationState.Attended),
-            SignUpMail.MessageWith(message.Hash), Clock.Now()));
+        AppendExtras extras = new([message], ParticipantMail.Tell(With(RegistrationState.Registered, RegistrationState.Attended),
+            ParticipantMail.MessageWith(message.Hash), Clock.Now()));
         return await Shown(
             command, it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now()).Unless(CommandTextFields.Message.Check(text)),
             extras, cancellation);
@@ -28,8 +27,8 @@ internal sealed partial class ActivityGrain
 
     /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>
     private AppendExtras Thanks() => Journal.Durable.State.Phase >= ActivityPhase.Held ? AppendExtras.None
-        : new([], SignUpMailer.Tell(With(RegistrationState.Attended), SignUpMail.Thanks, Clock.Now()));
+        : new([], ParticipantMail.Tell(With(RegistrationState.Attended), ParticipantMail.Thanks, Clock.Now()));
 
     private IEnumerable<RegistrationId> With(params RegistrationState[] states) =>
-        Journal.Durable.State.Seats.All.Values.Where(it => it.IsApparent && states.Contains(it.State)).Select(it => it.Id);
+        Journal.Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State)).Select(it => it.Id);
 }

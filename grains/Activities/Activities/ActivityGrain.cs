@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
@@ -16,7 +17,8 @@ namespace NetworkBackend.Activities;
 /// <summary>Reentrant, so that registrations that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</summary>
 [GrainType("activity"), Reentrant]
 internal sealed partial class ActivityGrain(
-    IJournal<Activity, ActivityEvent> journal, IEventStore store, Registrants registrants, ActivityOutbox outbox, TimeProvider clock)
+    IJournal<Activity, ActivityEvent> journal, IEventStore store, Registrants registrants, ActivityOutbox outbox,
+    AgendaSourcesCopy agenda, FollowUpRows followUps, TimeProvider clock)
     : ScheduledGrain<Activity, ActivityEvent>(journal, clock), IActivityGrain
 {
     private StoredText? _reason;
@@ -38,9 +40,10 @@ internal sealed partial class ActivityGrain(
         };
         var context = await ContextFor(activity.Profile, [.. activity.Organisers, activity.Owner], activity.Programme, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
+        var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
         var outcome = await UnlessClosed(
             command, [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)],
-            it => alt.AddTo(it.Propose(command.By, activity, context, Clock.Now()), Clock.Now()), cancellation);
+            it => alt.AddTo(it.Propose(command.By, activity, context, Clock.Now()).Unless(noHouse), Clock.Now()), cancellation);
         await alt.Announce(outcome.Succeeded);
         return outcome;
     }
@@ -87,6 +90,8 @@ internal sealed partial class ActivityGrain(
         }
 
         var context = await ContextFor(change.ProfileFrom(now), change.Organisers ?? [], change.Programme ?? [], cancellation);
+        context = context with { Surroundings = await CurrentSurroundings(cancellation) };
+        var noHouse = await MissingHouse(change.ProfileFrom(now)?.Location, cancellation);
         OrganisationId[] beginning = change.Then == ActivityStep.None ? [] : [.. Journal.Durable.State.Organisers];
         var closed = await GrainFactory.ClosedAmong(
             [.. beginning, .. change.Organisers ?? [], .. (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id)], command.By, cancellation);
@@ -101,7 +106,9 @@ internal sealed partial class ActivityGrain(
         {
             var decision = activity
                 .WithoutClosed(activity.Change(command.By, basedOn, change, context, Clock.Now()), [.. closed.Intersect(beginning)])
-                .UnlessClosed(closed, activity.Joining);
+                .UnlessClosed(closed, activity.Joining)
+                .Unless(noHouse);
+            decision = activity.WithNotices(decision, command.By, context.Surroundings, Clock.Now(), change.IsPlaceCorrection);
             return alt.AddTo(decision, Clock.Now());
         }
     }
@@ -122,8 +129,12 @@ internal sealed partial class ActivityGrain(
         Command command, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting, CancellationToken cancellation) =>
         Shown(command, it => it.AnswerDates(command.By, centre, suiting), AppendExtras.None, cancellation);
 
-    public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Shown(command, it => it.Leave(command.By, centre), AppendExtras.None, cancellation);
+    public async Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation)
+    {
+        var surroundings = await CurrentSurroundings(cancellation);
+        return await Shown(
+            command, it => it.WithNotices(it.Leave(command.By, centre), command.By, surroundings, Clock.Now()), AppendExtras.None, cancellation);
+    }
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
         Begin(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
@@ -156,13 +167,22 @@ internal sealed partial class ActivityGrain(
 
         var reason = WrittenText.Of("", written.Text.Trim());
         var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Owner], command.By, cancellation);
-        Decision<ActivityEvent> Decide(Activity it) =>
-            it.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now()).UnlessClosed(closed, it.Joining);
+        var surroundings = await CurrentSurroundings(cancellation);
+        var noHouse = await MissingHouse(change.Location, cancellation);
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var reshaped = activity.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now(), surroundings)
+                .UnlessClosed(closed, activity.Joining)
+                .Unless(noHouse);
+            return activity.WithNotices(reshaped, command.By, surroundings, Clock.Now());
+        }
+
         if (isDryRun)
         {
             var (before, decision) = (Journal.Durable.State, Decide(Journal.Durable.State));
             return decision.Refusal is { } no ? no
-                : Outcome(before, decision.Events.Aggregate(before, (it, next) => it.With(next)), reason.Body, command.By, true);
+                : Outcome(before, decision.Events.Aggregate(before, (it, next) => it.With(next)), reason.Body, command.By, true)
+                    with { Affected = AffectedIn(decision.Events) };
         }
 
         var was = Journal.Durable.State;
@@ -202,7 +222,8 @@ internal sealed partial class ActivityGrain(
         }
 
         // First the registrations, then the people: whoever registers meanwhile is in neither list.
-        var (registered, version) = (Journal.Durable.State.Seats.All.Values.Where(it => it.IsActive).Select(it => it.Id).ToArray(), Journal.Durable.Version);
+        var (activity, version) = Journal.Durable;
+        var registered = activity.Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled).Select(it => it.Id);
         ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.Known(Id, cancellation))];
         await Record(
             new(Caller.System, $"{Id}:erased@{version}", ""), it => it.Release(erased, Clock.Now()), AppendExtras.Silent, cancellation);
@@ -213,8 +234,7 @@ internal sealed partial class ActivityGrain(
 
     private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
-        var isExact = ActivityViews.ReadsParticipants(by, before.Organisers);
-        var concerned = before.Seats.All.Values.Where(it => it.IsActive && (isExact ? it.RepeatOf is null : it.IsApparent))
+        var concerned = before.Seats.All.Values.Where(it => it.TakesPart)
             .Select(it => (Was: it, Is: after.Seats.Find(it.Id)!)).ToArray();
         var changed = concerned.Where(it => (it.Was.State, it.Was.Mode) != (it.Is.State, it.Is.Mode)
             || (it.Is.ChooseUntil is not null && it.Is.ChooseUntil != it.Was.ChooseUntil)).ToArray();
@@ -251,8 +271,15 @@ internal sealed partial class ActivityGrain(
     }
 
     /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>
-    private Task DispatchSoon(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation) =>
-        outcome.Succeeded ? outbox.DispatchSoon(Id, Journal, cancellation) : Task.CompletedTask;
+    private Task DispatchSoon(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation)
+    {
+        if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
+        {
+            SendMailSoon();
+        }
+
+        return outcome.Succeeded ? outbox.DispatchSoon(Id, Journal, cancellation) : Task.CompletedTask;
+    }
 
     /// <summary>The text of the reason for the last format or schedule change.</summary>
     private async Task<string?> Reason(Activity of, CancellationToken cancellation)

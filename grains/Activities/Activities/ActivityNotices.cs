@@ -19,7 +19,7 @@ internal static class ActivityNotices
             OrganiserDeclined => Notify("activity.declined", it.After.Organisers),
             OrganiserWithdrew => Notify("activity.left", it.After.Organisers),
             ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),
-            ActivityReshaped => Notify("activity.reshaped", it.After.Parties),
+            ActivityReshaped or ScheduleChanged => Notify("activity.reshaped", it.After.Parties),
             _ => [],
         };
 

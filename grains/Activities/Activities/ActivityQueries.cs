@@ -26,7 +26,6 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         OrganisationId owner = new(row.Text("owner"));
         var (facts, others) = (JournalJson.Read<ActivityFacts>(row.Text("facts")), JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
         var isFull = by.MayReadFor(owner) || others.Parties.Any(by.MayReadFor);
-        var exactPools = ActivityViews.ReadsParticipants(by, others.Accepted.Prepend(owner)) ? row.TextOrNull("exact_pools") : null;
         return new(
             Id: new(row.Text("id")),
             Revision: (int)row.Long("revision"),
@@ -39,7 +38,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Period: facts.Times.Period,
             Programme: facts.Programme,
             Organisers: others.Shown(owner, isFull),
-            Pools: JournalJson.Read<ImmutableArray<PoolView>>(exactPools ?? row.Text("pools")),
+            Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")),
             Rules: JournalJson.Read<SeatRules>(row.Text("rules")),
             Reason: row.TextOrNull("reason"),
             Created: row.Time("created"),
@@ -53,6 +52,10 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Days = PlannedDays.Of(facts.Times, facts.Programme),
             Welcome = facts.Welcome,
             MovedFrom = facts.MovedFrom,
+            SignUpUntil = facts.SignUpUntil,
+            SignUpCloses = PlannedDays.SignUpCloses(facts),
+            LastStart = PlannedDays.Starts(facts).LastOrDefault(),
+            History = row.TextOrNull("history") is { } history ? JournalJson.Read<CourseHistory>(history) : null,
         };
     }
 }
@@ -65,7 +68,7 @@ internal sealed class ActivityListQuery
     /// <summary>What <see cref="ActivityQueries.View"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
     public const string Columns = """
         a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others,
-        a.pools AS pools, a.exact_pools AS exact_pools, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
+        a.pools AS pools, a.history AS history, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
         """;
 
     public const string WithReason = "LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted";

@@ -12,7 +12,7 @@ internal static class ActivityRefusals
         RefusalKind.Forbidden, "activity.not_owner", "A centre can only propose its own activities. Use a key of the owner.");
     public static Refusal NotAnOrganiser { get; } = new(RefusalKind.Forbidden, "activity.not_organiser", "Only staff of the organisers can do this.");
     public static Refusal NotOneLine { get; } = new(
-        RefusalKind.Invalid, "activity.not_one_line", "The title, the place, `welcome` and each line of the programme must be a single line, and not empty.");
+        RefusalKind.Invalid, "activity.not_one_line", "The title, the place, the price, `welcome` and each line of the programme must be a single line, and not empty.");
     public static Refusal UnknownLanguage { get; } = new(RefusalKind.Invalid, "activity.unknown_language", "Use one of the languages nb, nn, se and en.");
     public static Refusal NoSuchPicture { get; } = new(
         RefusalKind.Invalid, "activity.no_such_picture",
@@ -24,6 +24,22 @@ internal static class ActivityRefusals
     public static Refusal NotASeries { get; } = new(
         RefusalKind.Invalid, "activity.series", "The name of a series has only letters a-z, digits and hyphens, like an id.");
     public static Refusal NotAnAddress { get; } = new(RefusalKind.Invalid, "activity.url", "Give a complete http or https URL for more information.");
+    public static Refusal NotASignUpAddress { get; } = new(
+        RefusalKind.Invalid, "activity.sign_up_url", "Give a complete http or https URL as `signUpUrl`.");
+
+    public static Refusal NoSuchHouse { get; } = new(
+        RefusalKind.Invalid, "activity.no_such_house", "`location.centre` must be a centre that is not closed. `/v1/centres` lists them.");
+
+    public static Refusal DayWasHeld { get; } = new(
+        RefusalKind.Conflict, "activity.day_was_held", "A day that was held stays in the programme. Change only the days that remain.");
+
+    public static Refusal WrongDays { get; } = new(
+        RefusalKind.Invalid, "shape.days",
+        "Name each day of the course at most once, and give it a day of its own. One day must stay. Send either `days` or `starts`.");
+
+    public static Refusal FewerSeatsThanAttend { get; } = new(
+        RefusalKind.Conflict, "shape.attended", "People who have attended keep their seats. Give more seats, or cancel registrations first.");
+
     public static Refusal OwnerInvited { get; } = new(
         RefusalKind.Invalid, "activity.owner_invited", "The owner is an organiser already. Leave it out of the organisers.");
     public static Refusal CommissionerSeesNoNames { get; } = new(
@@ -130,7 +146,7 @@ internal static class ActivityRefusals
         RefusalKind.NotFound, "registration.not_found", "The registration does not exist, or you may not see it.");
     public static Refusal RegistrationOver { get; } = new(RefusalKind.Conflict, "registration.is_over", "The registration has ended. Register again.");
     public static Refusal CountsStay { get; } = new(
-        RefusalKind.Conflict, "registration.has_begun", "The activity has begun, so its registrations can no longer be cancelled.");
+        RefusalKind.Conflict, "registration.has_begun", "The last day of the activity has begun, so its registrations can no longer be cancelled.");
     public static Refusal NothingOffered { get; } = new(RefusalKind.Conflict, "registration.nothing_offered", "The registration has no offered seats.");
     public static Refusal OfferExpired { get; } = new(RefusalKind.Conflict, "registration.offer_expired", "The offer has expired. Register again.");
     public static Refusal ModeFull { get; } = new(

@@ -11,17 +11,21 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
     public const string UnawareLabel = "unaware";
 
+    /// <summary>The kind of the label that names the centre in whose house it is.</summary>
+    public const string HouseLabel = "house";
+
     public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) => [Row(happened), .. Labels(happened)];
 
-    /// <summary>One notification for each changed registration, and for each active one after a format or schedule change.</summary>
+    /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
     public static IEnumerable<Statement> Notices(AppliedEvent<Activity, ActivityEvent> happened)
     {
         IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
         {
-            ActivityReshaped when happened.Before.IsPublic =>
-                happened.Before.Seats.All.Values.Where(it => it is { IsActive: true, IsApparent: true }).Select(it => (it.Id, (string?)"activity.reshaped")),
+            ParticipantsNotified it => it.Registrations.Select(id => (id, (string?)"activity.reshaped")),
+            ActivityReshaped { IsCompared: false } when happened.Before.IsPublic =>
+                happened.Before.Seats.All.Values.Where(it => it is { IsActive: true, GetsNotices: true }).Select(it => (it.Id, (string?)"activity.reshaped")),
             SeatsChanged it => it.Changes
-                .Where(change => change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.IsApparent)
+                .Where(change => change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.GetsNotices)
                 .Select(change => (change.Registration, Type(change))),
             _ => [],
         };
@@ -43,21 +47,22 @@ internal static class ActivityRows
         _ => null,
     };
 
-    /// <summary>A registration updates three columns only, so that its cost does not depend on the activity's size.</summary>
+    /// <summary>A registration updates two columns only, so that its cost does not depend on the activity's size.</summary>
     private static Statement Row(AppliedEvent<Activity, ActivityEvent> it)
     {
-        var (after, pools, exact) = (it.After, JournalJson.Write(PoolViews.Public(it.After)), PoolViews.Exact(it.After));
-        var exactPools = exact.Any(pool => pool.Repeated > 0) ? JournalJson.Write(exact) : null;
+        var after = it.After;
+        var pools = JournalJson.Write(PoolViews.Of(after));
+        var ends = after.Times.Ends ?? (Period.TryParse(after.Times.Period, out var period) ? period.Ends : Dated(after.Times));
         return it.Change is Registered or SeatsChanged
-            ? Statement.Of($"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools}, exact_pools = {exactPools} WHERE id = {it.Id}")
+            ? Statement.Of($"UPDATE activity_row SET state = {after.State.Word()}, pools = {pools} WHERE id = {it.Id}")
             : Statement.Of($"""
-            INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, exact_pools)
+            INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
             VALUES ({it.Id}, {after.Revision}, {after.State.Word()}, {after.Owner.Value}, {JournalJson.Write(after.Facts)}, {after.Format.Word()},
               {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)}, {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
-              {exactPools})
+              {ends}, {(after.History is null ? null : JournalJson.Write(after.History))})
             ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, facts = excluded.facts, format = excluded.format, rules = excluded.rules,
               others = excluded.others, pools = excluded.pools, dated = excluded.dated, changed = excluded.changed, sequence = excluded.sequence, reason_hash = excluded.reason_hash,
-              exact_pools = excluded.exact_pools
+              ends = excluded.ends, history = excluded.history
             """);
     }
 
@@ -95,6 +100,7 @@ internal static class ActivityRows
             .. of.IsListed ? labels.Concat(of.Organisers.Select(it => (Kind: "centre", it.Value))).Select(it => (it.Kind, it.Value, dated))
                 : of.IsPublic ? of.Organisers.Select(it => ("unlisted", it.Value, dated)) : [],
             .. labels.Concat(of.Parties.Select(it => (Kind: "party", it.Value))).Select(it => ($"any.{it.Kind}", it.Value, dated)),
+            .. of.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. of.Unaware.Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }

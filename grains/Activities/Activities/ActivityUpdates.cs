@@ -136,7 +136,9 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     {
         var reason = of is { Reshaping: not null, ReasonHash: { } hash }
             ? (await store.ReadTexts(stream, [hash], CancellationToken.None)).GetValueOrDefault(hash)?.Body : null;
-        return new([ActivityAnnouncement.Of(of, await grains.NamesOf(of.Organisers, CancellationToken.None), reason)], [.. of.Facts!.Profile.Topics.Distinct()],
+        var organisers = await grains.NamesOf(of.Organisers, CancellationToken.None);
+        var house = of.Facts!.Profile.Location?.Centre is { } centre ? (await grains.NamesOf([centre], CancellationToken.None))[0] : null;
+        return new([ActivityAnnouncement.Of(of, organisers, reason, house)], [.. of.Facts.Profile.Topics.Distinct()],
             of.Facts.Profile.Tags ?? [], await Networks(of, had));
     }
 

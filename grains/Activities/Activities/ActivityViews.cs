@@ -25,7 +25,7 @@ internal static class ActivityViews
         Period: of.Times.Period,
         Programme: of.Facts.Programme,
         Organisers: of.Others.Shown(of.Owner, of.Concerns(by)),
-        Pools: ReadsParticipants(by, of.Organisers) ? PoolViews.Exact(of) : PoolViews.Public(of),
+        Pools: PoolViews.Of(of),
         Rules: of.Rules,
         Reason: reason,
         Created: of.Created,
@@ -41,6 +41,10 @@ internal static class ActivityViews
         Days = of.Days,
         Welcome = of.Facts.Welcome,
         MovedFrom = of.Facts.MovedFrom,
+        SignUpUntil = of.Facts.SignUpUntil,
+        SignUpCloses = PlannedDays.SignUpCloses(of.Facts),
+        LastStart = PlannedDays.Starts(of.Facts).LastOrDefault(),
+        History = of.History,
     };
 
     public static RegistrationView Of(Versioned<Activity> of, Registration it, Registrant? who = null) => new(
@@ -59,7 +63,10 @@ internal static class ActivityViews
     {
         Details = who?.Details,
         Days = of.State.DaysOf(it),
-        HasTooFewDays = it.State == RegistrationState.Attended && of.State.CannotCertify(it.Id) is not null,
+        ActivityState = of.State.State,
+        Changed = it.Changed,
+        IsMuted = it.RepeatOf is not null,
+        HasTooFewDays = (it.State == RegistrationState.Attended || it.LeftAfterAttending) && of.State.CannotCertify(it.Id) is not null,
         MustChoose = it.ChooseUntil is not null && (it.State == RegistrationState.Offered || of.State.Unanswered == Unanswered.Release),
         Meeting = it is { Mode: AttendanceMode.Digital, State: RegistrationState.Registered or RegistrationState.Attended } ? of.State.Facts?.Meeting : null,
     };

@@ -30,6 +30,13 @@ internal sealed class AnnouncementWords(string language)
     public string IsOpen => _say[
         "Påmeldingen er åpen til det begynner.", "Påmeldinga er open til det byrjar.",
         "Dieđiheapmi lea rabas dassážii go doallu álgá.", "Registration is open until it begins."];
+    public string IsOpenUntil(DateOnly? last) =>
+        last is { } day ? $"{_say["Påmeldingsfrist", "Påmeldingsfrist", "Dieđihanáigemearri", "Last day to sign up"]}: {Day(day)}." : IsOpen;
+
+    public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The place has changed."];
+
+    public string Price => _say["Pris", "Pris", "Haddi", "Price"];
+
     public string Reason => _say["Grunn", "Grunn", "Sivva", "Reason"];
     public string When => _say["Tid", "Tid", "Áigi", "When"];
     public string Where => _say["Sted", "Stad", "Báiki", "Where"];

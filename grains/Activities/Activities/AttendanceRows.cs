@@ -43,7 +43,7 @@ internal static class AttendanceRows
         /// <summary>The figures are public, so they must agree with the activity's public numbers.</summary>
         public static Counts Of(Activity of)
         {
-            var pools = PoolViews.Public(of).ToDictionary(it => it.Mode);
+            var pools = PoolViews.Of(of).ToDictionary(it => it.Mode);
             var (physical, digital) = (pools.GetValueOrDefault(AttendanceMode.Physical), pools.GetValueOrDefault(AttendanceMode.Digital));
             return new(physical?.Taken ?? 0, digital?.Taken ?? 0, physical?.Attended ?? 0, digital?.Attended ?? 0);
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Activities;
@@ -29,5 +30,51 @@ internal static class PlannedDays
     {
         var (day, first) = (DateOnly.FromDateTime(Oslo.Local(time).DateTime - ActivityView.Night), Oslo.DayOf(starts));
         return day < first ? first : day;
+    }
+
+    /// <summary>One for each day of the programme if that has several, and otherwise one. Empty without exact times.</summary>
+    public static ImmutableArray<ActivityDay> Meetings(PlannedTime times, ImmutableArray<ShownSession> programme)
+    {
+        if (times is not { Starts: { } starts, Ends: { } ends })
+        {
+            return [];
+        }
+
+        ImmutableArray<ActivityDay> days =
+        [
+            .. from day in programme.GroupBy(it => Of(it.Starts, starts))
+               orderby day.Key
+               let first = day.Min(it => it.Starts)
+               select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
+        ];
+        var isCourse = days.Length > 1 && days.DistinctBy(it => it.Day).Count() == days.Length;
+        return isCourse ? days : [new(Oslo.DayOf(starts), starts, ends)];
+    }
+
+    /// <summary>When each day begins. Without a programme that says so, it is at the same hour as the first.</summary>
+    public static IEnumerable<DateTimeOffset?> Starts(ActivityFacts facts)
+    {
+        if (facts.Times.Starts is not { } first)
+        {
+            return [];
+        }
+
+        var meetings = Meetings(facts.Times, facts.Programme);
+        var all = meetings.Length > 1
+            ? meetings.Select(it => it.Starts)
+            : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantAt(it.ToDateTime(Oslo.TimeOf(first))));
+        return [first, .. all.Skip(1).Where(it => it <= facts.Times.Ends)];
+    }
+
+    /// <summary>At the first start, or with the day that staff have set, but never after the last start.</summary>
+    public static DateTimeOffset? SignUpCloses(ActivityFacts facts)
+    {
+        if (facts.SignUpUntil is not { } day)
+        {
+            return facts.Times.Starts;
+        }
+
+        var possible = Math.Clamp(day.DayNumber, AgendaSelection.Earliest.DayNumber, AgendaSelection.Latest.DayNumber);
+        return new[] { Oslo.EndOf(DateOnly.FromDayNumber(possible)), Starts(facts).LastOrDefault() }.Min();
     }
 }

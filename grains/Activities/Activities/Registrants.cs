@@ -276,13 +276,13 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         row => new RegistrationNotice(row.Long("seq"), row.Text("type"), row.Time("at")), cancellation);
 
     /// <summary>Stores the registrant. Fails if the same person's number of registrations for the activity is no longer <paramref name="times"/>.</summary>
-    public static Statement Remember(ActivityId activity, Registrant who, int times, bool isConcealed = false) => Statement.Of(
+    public static Statement Remember(ActivityId activity, Registrant who, int times) => Statement.Of(
         $"""
         INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
-          link, seat_link, concealed, name_digest, email_digest, phone_digest, language)
+          link, seat_link, name_digest, email_digest, phone_digest, language)
         SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
           {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
-          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value}, {isConcealed},
+          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
           {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)}, {RegistrantDigests.OfPhone(who.Details?.Phone)},
           {who.Language}
         WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}

@@ -17,21 +17,14 @@ internal sealed class PlacedActivity
     /// <param name="view">The activity.</param>
     /// <param name="houses">The centres.</param>
     /// <param name="offering">The offering that it names, if that is public.</param>
-    public PlacedActivity(ActivityView view, IReadOnlyDictionary<OrganisationId, House> houses, OfferingView? offering)
+    public PlacedActivity(ActivityView view, Func<OrganisationId, House?> houses, OfferingView? offering)
     {
-        var (line, owner) = (view.Profile.Place, houses.GetValueOrDefault(view.Owner));
-        var named = line is null ? null : Premises.Locate(owner, null, line);
-        var isNamed = named is not null || (line is not null && Premises.HasStreet(line));
-        var isOnSite = view.Format != ActivityFormat.Digital;
         View = view;
         Centres = [.. view.Organisers.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id).Prepend(view.Owner).Distinct()];
         Offering = offering is not null && Centres.Contains(offering.Owner) ? offering : null;
-        OnMap = isOnSite ? named ?? owner?.Place : null;
-
-        // A line that does not say where it is, such as a room's name, means the owner's house.
-        Host = !isOnSite ? null : !isNamed ? owner
-            : Centres.Select(houses.GetValueOrDefault).FirstOrDefault(it => it is not null && Premises.Contain(it, line!, OnMap));
-        Place = new(OnMap?.Name, isOnSite ? line : null, Address: null, IsOnline: view.Format != ActivityFormat.Physical, isNamed);
+        (Place, Host, OnMap) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, Centres, houses);
+        HeldAt = (view.History?.Held ?? []).ToImmutableDictionary(
+            it => it.Starts, it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown);
         (Precision, Days) = ActivityOccurrences.DaysOf(view);
         (Starts, Ends) = (Days.Min(it => it.Starts), Days.Max(it => it.Ends));
     }
@@ -43,10 +36,10 @@ internal sealed class PlacedActivity
     /// <summary>The offering whose dates it gives seats.</summary>
     public OfferingView? Offering { get; }
 
-    /// <summary>Null if it is only online, or if nobody knows where its centre is.</summary>
+    /// <summary>Null if it is only online, or if nobody knows where it is.</summary>
     public Place? OnMap { get; }
 
-    /// <summary>The centre in whose house it is; null if it is elsewhere.</summary>
+    /// <summary>The centre whose closings apply; null if it is elsewhere.</summary>
     public House? Host { get; }
 
     public OccurrencePlace Place { get; }
@@ -62,6 +55,24 @@ internal sealed class PlacedActivity
 
     /// <summary>True if its days take the place of dates of an offering.</summary>
     public bool IsStandIn => Offering is not null && Precision == TimePrecision.Exact;
+
+    /// <summary>The places of days that were held before the course changed, by their start.</summary>
+    public ImmutableDictionary<DateTimeOffset, OccurrencePlace> HeldAt { get; }
+
+    /// <summary>True if people cannot tell from what staff have said where it is, or whether they can just come.</summary>
+    public bool IsUnclear
+    {
+        get
+        {
+            var profile = View.Profile;
+            var isGuessed = profile.Location is null && Place.House is null && Host is not null;
+            var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
+            return View.Format != ActivityFormat.Digital && (isGuessed || mayBeWalkIn);
+        }
+    }
+
+    /// <summary>True if it is in a house, and its own line has that house's address.</summary>
+    public bool HasAddressOf(House? house) => house is not null && Place.House == house.Id && Premises.HasAddress(house, Place.Venue);
 }
 
 /// <summary>One day of an activity's programme, or the whole activity.</summary>
@@ -80,24 +91,25 @@ internal static class ActivityOccurrences
                 : (TimePrecision.Rough, [new(Oslo.DayOf(activity.Dated), activity.Dated, activity.Dated)]);
         }
 
-        ImmutableArray<ActivityDay> days =
-        [
-            .. from day in activity.Programme.GroupBy(it => PlannedDays.Of(it.Starts, starts))
-               orderby day.Key
-               let first = day.Min(it => it.Starts)
-               select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
-        ];
-        return (TimePrecision.Exact, days.DistinctBy(it => it.Day).Count() == days.Length && days.Length > 1 ? days : [new(Oslo.DayOf(starts), starts, ends)]);
+        return (TimePrecision.Exact, PlannedDays.Meetings(new(starts, ends, Period: null), activity.Programme));
     }
 
     /// <summary>The first one has the id of the activity, and later ones their date too.</summary>
-    public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) => activity.Days.Select((day, number) => Of(
-        activity, number == 0 ? activity.View.Id.Value : string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day.Day:yyyyMMdd}"),
-        day, now));
+    public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) =>
+        activity.Days.Select((day, number) => Of(activity, number == 0 ? activity.View.Id.Value : IdOf(activity, day.Day), day, now));
+
+    /// <summary>The days that have left its programme, as cancelled.</summary>
+    public static IEnumerable<Occurrence> Dropped(PlacedActivity activity, DateTimeOffset now) =>
+        from date in activity.View.History?.Dropped ?? []
+        let day = Of(activity, IdOf(activity, date.Day), new(date.Day, date.Starts, date.Ends), now)
+        select day.Cancelled(OccurrenceCause.CalledOff, reason: null);
 
     /// <summary>The activity from its first day to its last, as one entry.</summary>
     public static Occurrence Whole(PlacedActivity activity, DateTimeOffset now) =>
         Of(activity, activity.View.Id.Value, new(activity.Days[0].Day, activity.Starts, activity.Ends), now);
+
+    private static string IdOf(PlacedActivity activity, DateOnly day) =>
+        string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day:yyyyMMdd}");
 
     private static Occurrence Of(PlacedActivity activity, string id, ActivityDay day, DateTimeOffset now)
     {
@@ -105,17 +117,19 @@ internal static class ActivityOccurrences
         Occurrence occurrence = new(id, day.Starts, day.Ends, activity.Centres, activity.Place, WayTo(view, now))
         {
             Activity = view, Offering = activity.Offering, Precision = activity.Precision, Day = day.Day,
-            Modified = activity.Host is { Hours: not null } host && host.Changed > view.Changed ? host.Changed : view.Changed,
+            Modified = activity.Host is { } host && host.Changed > view.Changed ? host.Changed : view.Changed,
         };
         var ofOffering = activity.IsStandIn ? activity.Offering!.Facts.Times.On(day.Day).Exception : null;
         return view.State switch
         {
+            _ when day.Ends < activity.Ends && activity.HeldAt.TryGetValue(day.Starts, out var place) => occurrence with { Place = place },
             ActivityState.Cancelled => occurrence.Cancelled(OccurrenceCause.CalledOff, view.Reason),
             ActivityState.Postponed => occurrence.Cancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,
 
             // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
             _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(OccurrenceCause.CalledOff, ofOffering.Reason),
+            _ when activity is { Place.House: not null, Host: null } => occurrence.InDoubt(OccurrenceCause.CentreClosed, reason: null),
             _ when ofOffering is { DespiteClosing: true } => occurrence,
             _ => ClosingOf(activity, day, Oslo.DayOf(now)) is { } closing ? occurrence.InDoubt(closing.Cause, closing.Reason) : occurrence,
         };
@@ -133,13 +147,15 @@ internal static class ActivityOccurrences
         return activity.Precision == TimePrecision.Rough ? null : Closings.During(activity.Host, left);
     }
 
-    /// <summary>Online, people need the link, so they cannot just come. Nobody can sign up once it has begun.</summary>
-    private static WayToJoin WayTo(ActivityView activity, DateTimeOffset now) => activity.State switch
+    /// <summary>People just come only if staff have said so. Online they need the link, so they cannot.</summary>
+    private static WayToJoin WayTo(ActivityView activity, DateTimeOffset now) => activity switch
     {
-        ActivityState.Full when !(activity.Starts <= now) => WayToJoin.WaitingList,
-        ActivityState.Open or ActivityState.Confirmed
-            when activity.Format != ActivityFormat.Digital && activity.Pools.All(it => it.Capacity is null) => WayToJoin.WalkIn,
-        ActivityState.Open when !(activity.Starts <= now) => WayToJoin.SignUp,
-        _ => WayToJoin.NotOpen,
+        { State: not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full) } => WayToJoin.NotOpen,
+        { Profile.Access: OfferingAccess.Referral } => WayToJoin.Referral,
+        { Profile.Access: OfferingAccess.ContactFirst } => WayToJoin.ContactFirst,
+        { Profile.Access: OfferingAccess.WalkIn, Format: not ActivityFormat.Digital, State: not ActivityState.Full } => WayToJoin.WalkIn,
+        _ when !activity.TakesSignUps(now) => WayToJoin.NotOpen,
+        { State: ActivityState.Full } => WayToJoin.WaitingList,
+        _ => WayToJoin.SignUp,
     };
 }

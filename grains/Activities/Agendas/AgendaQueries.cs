@@ -69,6 +69,40 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
             return CalendarSeries.Of(sources.Placed(it), sources.ActivitiesOf[it.Owner], clock.GetUtcNow());
         });
 
+    public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return new([], []);
+        }
+
+        var now = clock.GetUtcNow();
+        var sources = await copy.Current(cancellation);
+        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed);
+        return new(
+            [.. own.Where(it => it.Ends > now && it.IsUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
+            [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)]);
+    }
+
+    public async Task<ImmutableArray<Occurrence>> WithParticipants(
+        Caller by, OrganisationId centre, OfferingId? offering, CancellationToken cancellation)
+    {
+        if (!by.MayReadFor(centre))
+        {
+            return [];
+        }
+
+        var now = clock.GetUtcNow();
+        var sources = await copy.Current(cancellation);
+        var own = (await Planned(by, centre, cancellation)).Select(sources.Placed);
+        var days = own.UnionBy(sources.Activities, it => it.View.Id)
+            .Where(it => it.Ends > now && (offering is null ? it.Host?.Id == centre : it.Offering?.Id == offering))
+            .SelectMany(it => ActivityOccurrences.Of(it, now))
+            .Where(it => it.Ends > now && !it.IsCancelled);
+        var current = await rows.WithCurrentSeats([.. days.OrderBy(it => it.Starts)], cancellation);
+        return current.RemoveAll(it => it.Activity!.Pools.All(pool => pool.Taken + pool.Offered + pool.Waiting == 0));
+    }
+
     /// <summary>All activities of a centre that people expect to take place.</summary>
     private async Task<List<ActivityView>> Planned(Caller by, OrganisationId centre, CancellationToken cancellation)
     {

@@ -11,6 +11,12 @@ namespace NetworkBackend.Agendas;
 /// <summary>Reads the sources of the agenda from the read model: those with some ids, or all for null. Each comes with its texts, in one statement.</summary>
 internal sealed class AgendaRows(IReadModel readModel) : ISingleton
 {
+    private const string PublicOfferings = """
+        SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body
+        FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
+        WHERE o.members_of = ''
+        """;
+
     public async Task<ImmutableArray<House>> Houses(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
     {
         const string Query = """
@@ -32,15 +38,24 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         ];
     }
 
-    public async Task<ImmutableArray<OfferingView>> Offerings(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    public Task<ImmutableArray<OfferingView>> Offerings(IReadOnlyCollection<string>? ids, CancellationToken cancellation) =>
+        Offerings(Of($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
+
+    /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
+    public async Task<ImmutableArray<PlacedOffering>> WithDroppedDates(DateTimeOffset now, AgendaSources sources, CancellationToken cancellation)
     {
-        const string Query = """
-            SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body
-            FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
-            WHERE o.state = 'Published' AND o.members_of = ''
-            """;
         var found = await readModel.Query(
-            Of(Query, "o.id", ids),
+            $"SELECT id, dropped FROM offering_row WHERE dropped_until > {now}",
+            row => (row.Text("id"), JournalJson.Read<ImmutableArray<DroppedDate>>(row.Text("dropped"))), cancellation);
+        var dates = found.ToDictionary();
+        var offerings = found.IsEmpty ? [] : await Offerings(Of(PublicOfferings, "o.id", dates.Keys), cancellation);
+        return [.. offerings.Select(it => new PlacedOffering(it, sources.Placed(it).House) { Dropped = dates[it.Id.Value] })];
+    }
+
+    private async Task<ImmutableArray<OfferingView>> Offerings(Statement query, CancellationToken cancellation)
+    {
+        var found = await readModel.Query(
+            query,
             row => (Id: row.Text("id"), Version: row.Long("version"), Owner: row.Text("owner"), Facts: row.Text("facts"), Changed: row.Time("changed"),
                 Text: TextOf(row)),
             cancellation);
@@ -87,7 +102,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
                 ? it with
                 {
                     Activity = activity with { Pools = row.Pools, Reason = row.Reason },
-                    Reason = it.IsCancelled ? row.Reason : it.Reason,
+                    Reason = it is { IsCancelled: true, Reason: not null } ? row.Reason : it.Reason,
                 }
                 : it),
         ];

@@ -1,11 +1,12 @@
 using NetworkBackend.Search;
 using NetworkBackend.Selections;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Agendas;
 
 /// <summary>Reads what a selection of the agenda needs: the current sources, and which of them have its words.</summary>
-internal sealed class AgendaSelector(AgendaSourcesCopy copy, ISearchIndex search, TimeProvider clock) : ISingleton
+internal sealed class AgendaSelector(AgendaSourcesCopy copy, AgendaRows rows, ISearchIndex search, TimeProvider clock) : ISingleton
 {
     public async Task<SelectedAgenda> Of(AgendaSelection selection, CancellationToken cancellation)
     {
@@ -14,6 +15,8 @@ internal sealed class AgendaSelector(AgendaSourcesCopy copy, ISearchIndex search
             .. await new WordFilter(search, ThingKind.Offering, words).All(cancellation),
             .. await new WordFilter(search, ThingKind.Activity, words).All(cancellation),
         ];
-        return new(await copy.Current(cancellation), selection, clock.GetUtcNow(), withWords);
+        var sources = await copy.Current(cancellation);
+        var dropped = selection.WithDropped ? await rows.WithDroppedDates(clock.Now(), sources, cancellation) : [];
+        return new(sources, selection, clock.GetUtcNow(), withWords) { WithDroppedDates = dropped };
     }
 }

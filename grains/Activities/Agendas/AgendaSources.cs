@@ -26,14 +26,15 @@ internal sealed class AgendaSources
         [
             .. from view in offerings
                let known = knownOfferings?.GetValueOrDefault(view.Id)
-               select ReferenceEquals(known?.View, view) && IsSame(view.Owner) ? known : Placed(view),
+               select ReferenceEquals(known?.View, view) && IsSame(HouseOf(view)) ? known : Placed(view),
         ];
         OfferingsOf = Offerings.ToLookup(it => it.View.Owner);
         Activities =
         [
             .. from view in activities
                let known = knownActivities?.GetValueOrDefault(view.Id)
-               select ReferenceEquals(known?.View, view) && view.Profile.Offering is null && known.Centres.All(IsSame) ? known : Placed(view),
+               let house = view.Profile.Location?.Centre ?? view.Owner
+               select ReferenceEquals(known?.View, view) && view.Profile.Offering is null && IsSame(house) && known.Centres.All(IsSame) ? known : Placed(view),
         ];
         ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
@@ -55,11 +56,11 @@ internal sealed class AgendaSources
     /// <summary>The dates of offerings that activities take the place of.</summary>
     public StandIns StandIns { get; }
 
-    public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(offering.Owner));
+    public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(HouseOf(offering)));
 
-    public PlacedActivity Placed(ActivityView activity) => new(
-        activity, Houses,
-        activity.Profile.Offering is { } id ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View : null);
+    public Surroundings Surroundings => new(it => Houses.GetValueOrDefault(it), OfferingOf);
+
+    public PlacedActivity Placed(ActivityView activity) => Surroundings.Placed(activity);
 
     /// <summary>The activities that give seats to dates of an offering.</summary>
     public IEnumerable<PlacedActivity> StandingInFor(OfferingView offering) =>
@@ -67,4 +68,10 @@ internal sealed class AgendaSources
 
     /// <summary>The activity that an update announces; null for other updates.</summary>
     public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;
+
+    private static OrganisationId HouseOf(OfferingView offering) => offering.Facts.Place.Location?.Centre ?? offering.Owner;
+
+    private OfferingView? OfferingOf(ActivityView activity) => activity.Profile.Offering is { } id
+        ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
+        : null;
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Globalization;
+using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
@@ -13,14 +15,14 @@ internal sealed class PlacedOffering
     private readonly int weekdays;
 
     /// <param name="view">The offering.</param>
-    /// <param name="house">Its centre; null if that has been closed for good.</param>
+    /// <param name="house">The centre whose house it names, or else its own; null if that has been closed for good.</param>
     public PlacedOffering(OfferingView view, House? house)
     {
         var (place, times) = (view.Facts.Place, view.Facts.Times);
         (View, House) = (view, house);
         OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
-        IsAtCentre = house is not null && Premises.Contain(house, place, OnMap);
-        var isElsewhere = !IsAtCentre && place.Address is not null && house?.Address is not null;
+        IsAtCentre = place.Location is { } said ? said.Kind == LocationKind.House : house is not null && Premises.Contain(house, place, OnMap);
+        var isElsewhere = !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
         Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
         weekdays = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
     }
@@ -35,6 +37,12 @@ internal sealed class PlacedOffering
     public OccurrencePlace Place { get; }
 
     public bool IsAtCentre { get; }
+
+    /// <summary>True if its venue can be a room at the centre, or another house in the same town.</summary>
+    public bool IsUnclear => IsAtCentre && View.Facts.Place is { Location: null, Address: null, Venue: not null };
+
+    /// <summary>The dates that have left its schedule, where they were asked for.</summary>
+    public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
 
     /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
     public bool MayBeOn(DateOnly day) =>
@@ -65,8 +73,7 @@ internal static class OfferingOccurrences
         foreach (var (number, time) in (isCalledOff ? week.Usual(day) : planned.Times).Index())
         {
             var (starts, ends) = WeeklyDates.InstantsOf(day, time);
-            var id = string.Create(CultureInfo.InvariantCulture, $"{view.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}");
-            Occurrence date = new(id, starts, ends, [view.Owner], offering.Place, view.Way)
+            Occurrence date = new(IdOf(view, day, number), starts, ends, [view.Owner], offering.Place, view.Way)
             {
                 Offering = view, Day = day, Reason = planned.Exception?.Reason,
                 Modified = offering.House?.Changed > view.Changed ? offering.House.Changed : view.Changed,
@@ -75,6 +82,17 @@ internal static class OfferingOccurrences
         }
     }
 
+    public static IEnumerable<Occurrence> Dropped(PlacedOffering offering) =>
+        from date in offering.Dropped
+        let view = offering.View
+        select new Occurrence(IdOf(view, date.Day, date.Number), date.Starts, date.Ends, [view.Owner], offering.Place, view.Way)
+        {
+            Offering = view, Day = date.Day, Modified = view.Changed,
+        }.Cancelled(OccurrenceCause.CalledOff, reason: null);
+
+    private static string IdOf(OfferingView offering, DateOnly day, int number) =>
+        string.Create(CultureInfo.InvariantCulture, $"{offering.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}");
+
     /// <summary>The strongest reason against a date decides.</summary>
     private static Occurrence WithState(Occurrence date, PlacedOffering offering, WeeklyException? exception, DateOnly today)
     {
@@ -82,6 +100,7 @@ internal static class OfferingOccurrences
         var closing = exception is { DespiteClosing: true } ? null : Closings.Of(offering.House, date.Day, date.Starts, date.Ends);
         return closing switch
         {
+            _ when offering is { IsAtCentre: true, House: null } => date.Cancelled(OccurrenceCause.CentreClosed, reason: null),
             { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(closing.Cause, closing.Reason),
             { Cause: OccurrenceCause.CentreClosed } => date.InDoubt(closing.Cause, closing.Reason),
             not null when offering.IsAtCentre => date.InDoubt(closing.Cause, closing.Reason),

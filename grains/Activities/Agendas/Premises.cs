@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
@@ -39,13 +40,35 @@ internal static partial class Premises
     /// <summary>True if a line has a street with a number.</summary>
     public static bool HasStreet(string line) => StreetsIn(line).Any();
 
+    /// <summary>True if an activity's line has the street address of a house.</summary>
+    public static bool HasAddress(House house, string? line) =>
+        line is not null && HasStreet(line) && HasAddress(house, line, Locate(house, null, line));
+
+    /// <summary>True if a line names another town or street than that of a house. "Studio 2" is a room.</summary>
+    public static bool LeadsAway(House house, string line)
+    {
+        var onMap = Locate(house, null, line);
+        var streets = StreetAndNumber().Matches(line.ToLowerInvariant()).Select(it => it.Groups["street"].Value);
+        return (onMap is not null || streets.Any(KindOfStreet().IsMatch)) && !Contain(house, line, onMap);
+    }
+
+    /// <summary>The line with a new address. What stands before the old one stays, such as the name of a room.</summary>
+    public static string WithAddress(string line, string oldAddress, string address)
+    {
+        var parts = line.Split(',', StringSplitOptions.TrimEntries);
+        var room = parts.TakeWhile(it => !StreetsIn(it).Intersect(StreetsIn(oldAddress)).Any());
+        var oneLine = address.ReplaceLineEndings(", ");
+        var moved = string.Join(", ", room.Where(it => !oldAddress.Contains(it, StringComparison.OrdinalIgnoreCase)).Append(oneLine));
+        return moved.Length <= ActivityProfileLimits.Place ? moved : oneLine;
+    }
+
     private static bool IsTown(House house, string town, Place? onMap) =>
         (onMap, house.Place) is ({ } here, { } there) ? here == there || (IsNamed(house, town) && here.DistanceTo(there) < SameTown) : IsNamed(house, town);
 
     private static bool IsNamed(House house, string town) => town.Trim().Equals(house.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Many towns have a Storgata 1. Where the centre's two stored addresses differ, either counts.</summary>
-    private static bool HasAddress(House house, string address, Place? onMap) =>
+    public static bool HasAddress(House house, string address, Place? onMap) =>
         !(onMap is not null && house.Place?.DistanceTo(onMap) > SameTown)
         && new[] { house.Address, house.Profile.Contact?.Address }.OfType<string>()
             .Any(own => Plain(own) == Plain(address) || StreetsIn(own).Intersect(StreetsIn(address)).Any());

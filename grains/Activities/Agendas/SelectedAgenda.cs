@@ -20,11 +20,19 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
     private readonly SoughtPlace? place = selection.Place is { } typed ? Whereabouts.Sought(typed) : null;
     private readonly DateOnly today = Oslo.DayOf(now);
 
+    /// <summary>The offerings with dropped dates, also paused and ended ones.</summary>
+    public ImmutableArray<PlacedOffering> WithDroppedDates { get; init; } = [];
+
     /// <summary>The occurrences after a cursor, earliest first.</summary>
     public AgendaPage Page(AgendaCursor? after, int limit)
     {
         var (offerings, activities) = (Offerings(), Activities());
         var found = selection.IsFirstOfEach ? FirstOfEach(offerings, activities) : InPeriod(offerings, activities, after).Concat(Later(activities));
+        if (selection.WithDropped)
+        {
+            found = found.UnionBy(Dropped(activities), it => it.Id).OrderBy(it => it.Cursor, Agenda.Order);
+        }
+
         if (selection.MostOfADay is { } most)
         {
             found = Glimpse(found, most);
@@ -76,11 +84,21 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
             place is null ? null : new(place.Name, place.Others, place.IsGuess), AnyTime: []);
     }
 
-    /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
+    private IEnumerable<Occurrence> Dropped(ImmutableArray<PlacedActivity> activities)
+    {
+        var offerings = Selected(WithDroppedDates.Where(it => selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner)));
+        var days = activities.SelectMany(it => ActivityOccurrences.Dropped(it, now));
+        return offerings.SelectMany(OfferingOccurrences.Dropped).Concat(days).Where(it => it.Ends > now && IsWanted(it));
+    }
+
     private ImmutableArray<PlacedOffering> Offerings() =>
+        Selected(selection.Centres.IsEmpty ? sources.Offerings : selection.Centres.Distinct().SelectMany(it => sources.OfferingsOf[it]));
+
+    /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
+    private ImmutableArray<PlacedOffering> Selected(IEnumerable<PlacedOffering> offerings) =>
         selection is not { Part: not AgendaPart.Activities, Venue: null } ? [] :
         [
-            .. (selection.Centres.IsEmpty ? sources.Offerings : selection.Centres.Distinct().SelectMany(it => sources.OfferingsOf[it]))
+            .. offerings
                 .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
                 .Where(it => (it.Place.IsOnline || IsNear(it.OnMap)) && IsSought(it.View))
                 .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),

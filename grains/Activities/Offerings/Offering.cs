@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -53,6 +54,9 @@ internal sealed record Offering
 
     /// <summary>How many people came, by day.</summary>
     public ImmutableArray<OfferingCount> Counts { get; init; } = [];
+
+    /// <summary>Dates that feeds have shown, and that it no longer has.</summary>
+    public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
 
     /// <summary>True if everybody may see it.</summary>
     public bool IsPublic => IsShown && MembersOf.IsEmpty;
@@ -159,8 +163,8 @@ internal sealed record Offering
 
     public Offering With(OfferingEvent change) => change switch
     {
-        OfferingWritten it => this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At },
-        OfferingMoved it => this with { State = it.To, Changed = it.At },
+        OfferingWritten it => WithDropped(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
+        OfferingMoved it => WithDropped(this with { State = it.To, Changed = it.At }),
         OfferingChecked it => this with { Facts = Facts! with { Checked = it.On } },
         OfferingCounted it => this with
         {
@@ -171,6 +175,8 @@ internal sealed record Offering
     };
 
     public Offering With(ImmutableArray<OfferingEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+
+    private Offering WithDropped(Offering after) => after with { Dropped = DroppedDates.After(this, after, after.Changed) };
 
     private Refusal? Error(Caller by) => ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
 

@@ -22,7 +22,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public ImmutableArray<string> Writing { get; } = ["offering.written"];
 
-    public int SnapshotForm => 1;
+    public int SnapshotForm => 2;
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 
@@ -44,14 +44,15 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     public ImmutableArray<Statement> Rows(AppliedEvent<Offering, OfferingEvent> it)
     {
         var (id, after) = (it.Id, it.After);
+        var droppedUntil = after.Dropped.Max(date => (DateTimeOffset?)date.Ends);
         return
         [
             Statement.Of($"""
-                INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed)
+                INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
                 VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)}, {JournalJson.Write(after.Facts)},
-                  {JournalJson.Write(after.Counts)}, {after.Changed})
+                  {JournalJson.Write(after.Counts)}, {after.Changed}, {JournalJson.Write(after.Dropped)}, {droppedUntil})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
-                counts = excluded.counts, changed = excluded.changed
+                counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """),
             .. Change(it),
             .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
@@ -12,7 +13,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Offerings;
 
 [GrainType("offering")]
-internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, IEventStore store, TimeProvider clock)
+internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
     : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
     protected override DateTimeOffset? NextDue => Journal.Durable.State.Facts?.Times.ForgetsAt;
@@ -114,6 +115,26 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         await Current(cancellation) is { } it && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
             ? await View(it, by, cancellation) : OfferingRefusals.NotFound;
 
+    public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
+    {
+        if (change is not { Before: { } before, After: { } after } || await Seen(command.By, cancellation) is not { } facts)
+        {
+            return;
+        }
+
+        var place = OfferingPlaces.Follow(facts.Place, before.AsHouse(), after.AsHouse());
+        if (place != facts.Place)
+        {
+            await Store(command, facts with { Place = place }, (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
+        }
+    }
+
+    protected override void WhenRecorded(AppendExtras extras)
+    {
+        base.WhenRecorded(extras);
+        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+    }
+
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {
@@ -142,7 +163,15 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         }
 
         var stored = await Seen(command.By, cancellation);
-        facts = OfferingFactsFields.All.KeepOmitted(facts, stored) with { Times = facts.Times.KeptOn(Today) };
+        var sent = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
+        var houses = sent.Location?.Centre is { } centre ? await agenda.Houses([centre.Value], cancellation) : [];
+        var place = OfferingPlaces.Settle(sent, stored?.Place, houses.FirstOrDefault());
+        if (!place.Succeeded)
+        {
+            return place.Refusal;
+        }
+
+        facts = OfferingFactsFields.All.KeepOmitted(facts with { Place = place.Value }, stored) with { Times = facts.Times.KeptOn(Today) };
         return await Store(command, facts, (it, hashed) => decide(it, hashed).Unless(OfferingFactsFields.All.Check(facts, stored)), cancellation);
     }
 

@@ -43,6 +43,10 @@ internal static class OfferingRefusals
     public static Refusal UnknownTopic { get; } = new(RefusalKind.Invalid, "offering.unknown_topic", "Use the keys of recovery topics. `/v1/topics` lists them.");
     public static Refusal NoSuchPlace { get; } = new(
         RefusalKind.Invalid, "offering.no_such_place", "`town` is no town or municipality in Norway. Write its name, or omit it for what is online.");
+    public static Refusal NotInHouse { get; } = new(
+        RefusalKind.Invalid, "offering.not_in_house",
+        "`location.centre` must be a centre that is not closed. Send its `town`, and its `address` unless people get that on contact.");
+
     public static Refusal CheckedLater { get; } = new(
         RefusalKind.Invalid, "offering.checked_later", "`checked` cannot be in the future. Give the day of the last check, or omit it to keep the current one.");
     public static Refusal NotFromHere { get; } = new(

@@ -131,7 +131,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             $"""
             SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
               JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-            WHERE NOT r.concealed AND a.dated > {now} AND (m.next IS NULL OR (m.at < {now - late} AND a.dated < {now + soon})) ORDER BY a.id
+            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now} AND (m.next IS NULL OR (m.at < {now - late} AND a.dated < {now + soon})) ORDER BY a.id
             """,
             row => new ActivityId(row.Text("id")), cancellation);
     }

@@ -1,5 +1,7 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Texts;
+using static NetworkBackend.Activities.ParticipantMail;
 
 namespace NetworkBackend.Attention;
 
@@ -9,38 +11,18 @@ namespace NetworkBackend.Attention;
 /// </summary>
 internal static class SignUpMail
 {
-    /// <summary>The type of the first message, which confirms the registration.</summary>
-    public const string SignedUp = "registration.signed_up";
-
-    /// <summary>The type of the message with a link that replaces the earlier ones.</summary>
-    public const string NewLink = "registration.new_link";
-
-    /// <summary>The type of the reminder on the day before.</summary>
-    public const string Tomorrow = "activity.tomorrow";
-
-    /// <summary>The type of the message to those who attended.</summary>
-    public const string Thanks = "activity.thanks";
-
-    private const string Message = "activity.message ";
-
-    /// <summary>The type of the message that something has changed.</summary>
-    public const string Reshaped = "activity.reshaped";
-
     private const string Offered = "registration.offered";
     private const string Seated = "registration.seated";
     private const string Cancelled = "registration.cancelled";
 
-    /// <summary>The type of an organisers' message: each text has its own, so that a later one does not replace it.</summary>
-    public static string MessageWith(string hash) => $"{Message}{hash}";
-
-    /// <summary>The hash of the text of an organisers' message; null for all other types.</summary>
-    public static string? TextOf(string type) => type.StartsWith(Message, StringComparison.Ordinal) ? type[Message.Length..] : null;
-
     /// <summary>False if the message would say what no longer holds, or comes after the activity.</summary>
-    public static bool IsTrue(string type, ActivityView activity, RegistrationView registration, DateTimeOffset now)
+    public static bool IsTrue(string type, MailedSchedule schedule, RegistrationView registration)
     {
-        var isToCome = activity.State == ActivityState.Postponed || (activity.Ends ?? activity.Starts) is not { } end || end > now;
-        if (type == NewLink)
+        var activity = schedule.Activity;
+        var now = schedule.Now;
+        var isToCome = activity.State == ActivityState.Postponed || (activity.Ends ?? activity.Starts) is not { } end || end > now
+            || (type == Reshaped && registration.Changed?.At > end);
+        if (type is NewLink or LostLink)
         {
             return true;
         }
@@ -54,8 +36,9 @@ internal static class SignUpMail
             : TextOf(type) is not null ? registration.State is RegistrationState.Registered or RegistrationState.Attended
             : isToCome && type switch
         {
-            Tomorrow => registration.State == RegistrationState.Registered
-                && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full && activity.Starts > now,
+            Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
+                && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+                && schedule.Next.Starts > now && schedule.DaysAhead <= 1,
             SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
             Offered => registration.State == RegistrationState.Offered,
             Seated => registration.State == RegistrationState.Registered,
@@ -66,20 +49,21 @@ internal static class SignUpMail
 
     /// <summary>Returns the subject and the text.</summary>
     /// <param name="type">The type of the notification.</param>
-    /// <param name="activity">The activity.</param>
+    /// <param name="schedule">The activity and its days.</param>
     /// <param name="registration">The recipient's registration.</param>
     /// <param name="code">The code of the private link.</param>
     /// <param name="site">The public URL of this installation.</param>
     /// <param name="message">The organisers' message, if it is one.</param>
     /// <param name="language">The language in which they signed up; null for that of the activity.</param>
     public static (string Subject, string Text) Of(
-        string type, ActivityView activity, RegistrationView registration, string code, string site, string? message = null, string? language = null)
+        string type, MailedSchedule schedule, RegistrationView registration, string code, string site, string? message = null, string? language = null)
     {
+        var activity = schedule.Activity;
         Phrases say = new(language ?? activity.Profile.Language);
         var online = say["på nett", "online"];
-        var place = registration.Mode == AttendanceMode.Digital ? online : activity.Profile.Place;
-        var time = activity.Starts is { } starts ? MailDates.Time(starts, say) : null;
-        var (news, lead) = What(type, activity.State, registration.HasTooFewDays, say);
+        var place = registration.Mode == AttendanceMode.Digital ? online : schedule.Next.Place.Line ?? schedule.Next.Place.Town;
+        var time = activity.Starts is null ? null : MailDates.Time(schedule.Next.Starts, say);
+        var (news, lead) = What(type, schedule, registration, say);
 
         // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the centre.
         var what = $"{say["avtale", "appointment"]} {time}".TrimEnd();
@@ -88,7 +72,7 @@ internal static class SignUpMail
         var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
         string[] text =
         [
-            lead, $"{site}/pamelding/{activity.Id}/{code}{query}", "", .. Facts(type, activity, registration, time, place, say),
+            lead, $"{site}/pamelding/{activity.Id}/{code}{query}", "", .. Facts(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{FromOrganisers(say)}\n{message}" }, "",
         ];
         return (subject, string.Join('\n', text));
@@ -98,9 +82,9 @@ internal static class SignUpMail
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
 
     /// <summary>What happened, in a word for the subject and in the first sentence.</summary>
-    private static (string? News, string Lead) What(string type, ActivityState state, bool hasNoCertificate, Phrases say)
+    private static (string? News, string Lead) What(string type, MailedSchedule schedule, RegistrationView registration, Phrases say)
     {
-        return (type, state) switch
+        return (type, schedule.Activity.State) switch
         {
             _ when TextOf(type) is not null => (say["Beskjed", "Message"], say[
                 "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
@@ -110,11 +94,23 @@ internal static class SignUpMail
                 "Siden din har fått en ny lenke. Den gamle virker ikke mer:",
                 "Sida di har fått ei ny lenke. Den gamle verkar ikkje meir:",
                 "Your page has a new link. The old one no longer works:"]),
+            (LostLink, _) => (say["Lenken din", "Lenka di", "Your link"], say[
+                "Noen har bedt om lenken til siden din. Bare du får den:",
+                "Nokon har bede om lenka til sida di. Berre du får ho:",
+                "Someone has asked for the link to your page. Only you get it:"]),
+            (Tomorrow, _) when schedule.Next.State == OccurrenceState.RingFirst => (say["Ring først", "Ring first"], say[
+                "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
+                "Det er ikkje sikkert at avtala blir noko av. Ring før du kjem. Nummeret står her:",
+                "Your appointment may not take place. Ring before you come. The number is here:"]),
+            (Tomorrow, _) when schedule.DaysAhead == 0 => (say["I dag", "Today"], say[
+                "Husk avtalen i dag. Kan du ikke komme, så si fra her:",
+                "Hugs avtala i dag. Kan du ikkje kome, så sei frå her:",
+                "Your appointment is today. If you cannot come, please tell us here:"]),
             (Tomorrow, _) => (say["I morgen", "I morgon", "Tomorrow"], say[
                 "Husk avtalen i morgen. Kan du ikke komme, så si fra her:",
                 "Hugs avtala i morgon. Kan du ikkje kome, så sei frå her:",
                 "Your appointment is tomorrow. If you cannot come, please tell us here:"]),
-            (Thanks, _) when hasNoCertificate => (say["Takk", "Thank you"], say[
+            (Thanks, _) when registration.HasTooFewDays => (say["Takk", "Thank you"], say[
                 "Takk for at du var med. Her kan du si hva du synes:",
                 "Takk for at du var med. Her kan du seie kva du synest:",
                 "Thank you for taking part. You can say what you thought here:"]),
@@ -143,6 +139,10 @@ internal static class SignUpMail
                 "Påmeldingen din er avsluttet:",
                 "Påmeldinga di er avslutta:",
                 "Your sign-up has ended:"]),
+            _ when registration.State == RegistrationState.Waitlisted => (say["Venteliste", "Waiting list"], say[
+                "Vi har fått påmeldingen din. Du står på venteliste, og får beskjed hvis det blir plass:",
+                "Vi har fått påmeldinga di. Du står på venteliste, og får beskjed om det blir plass:",
+                "We have received your sign-up. You are on the waiting list, and will hear from us if a seat is free:"]),
             _ => (null, say[
                 "Vi har fått påmeldingen din. Her ser du om du har plass:",
                 "Vi har fått påmeldinga di. Her ser du om du har plass:",
@@ -152,15 +152,21 @@ internal static class SignUpMail
 
     /// <summary>The lines after the link.</summary>
     private static IEnumerable<string> Facts(
-        string type, ActivityView activity, RegistrationView registration, string? time, string? place, Phrases say)
+        string type, MailedSchedule schedule, RegistrationView registration, string? time, string? place, Phrases say)
     {
+        var activity = schedule.Activity;
         var isHalted = activity.State is ActivityState.Cancelled or ActivityState.Postponed;
         if (registration.OfferExpires is { } answer)
         {
             yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Time(answer, say)}.";
         }
 
-        if (type == Reshaped && !isHalted && registration.State == RegistrationState.Waitlisted)
+        if (type is LostLink or NewLink && registration.State == RegistrationState.Cancelled)
+        {
+            yield return say["Du er ikke påmeldt lenger.", "Du er ikkje påmeld lenger.", "You are no longer signed up."];
+        }
+
+        if (type != SignedUp && !isHalted && registration.State == RegistrationState.Waitlisted)
         {
             yield return say["Du står på venteliste nå.", "Du står på venteliste no.", "You are now on the waiting list."];
         }
@@ -181,6 +187,12 @@ internal static class SignUpMail
             yield return $"{say["Sted", "Stad", "Place"]}: {place}";
         }
 
+        var isExpected = !isHalted && type != Thanks && registration.State != RegistrationState.Cancelled;
+        foreach (var line in isExpected && time is not null ? schedule.Lines(say) : [])
+        {
+            yield return line;
+        }
+
         // Not among the first lines, either: it can name the centre.
         if (type == Tomorrow && registration.Mode == AttendanceMode.Physical && activity.Welcome is { } welcome)
         {
@@ -188,7 +200,7 @@ internal static class SignUpMail
         }
 
         // Not among the first lines: it can name the activity.
-        if ((type == Reshaped || isHalted) && activity.Reason is { Length: > 0 } reason)
+        if (((type == Reshaped && registration.Changed is not { HasReason: false }) || isHalted) && activity.Reason is { Length: > 0 } reason)
         {
             yield return $"\n{FromOrganisers(say)}\n{reason}\n";
         }

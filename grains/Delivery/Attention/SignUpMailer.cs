@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 
@@ -20,20 +18,7 @@ internal sealed class SignUpMailer(
     /// <summary>Sorts after all registrations.</summary>
     private const string AfterAll = "~";
 
-    /// <summary>Queues the message with the private link, in the transaction of the registration.</summary>
-    public static Statement Confirm(RegistrationId registration, DateTimeOffset now) => MailQueue.Add(registration.Value, SignUpMail.SignedUp, now);
-
-    /// <summary>Queues a message to several participants who have an e-mail address, in the transaction of its reason.</summary>
-    public static ImmutableArray<Statement> Tell(IEnumerable<RegistrationId> recipients, string type, DateTimeOffset now) =>
-    [
-        .. recipients.Chunk(AtOnce).Select(some => Statements.In(
-            """
-            INSERT INTO mail (recipient, type, at, attempts, next) SELECT r.registration, @p0, @p1, 0, @p1 FROM registrant r
-            WHERE r.email IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.type = @p0) AND r.registration IN
-            """, some.Select(it => it.Value), type, now)),
-    ];
-
-    /// <summary>Queues the reminders of the next day's activities, once a day. Whoever has no seat then gets none.</summary>
+    /// <summary>Queues the reminders of the next day's activities and course days, once a day. Whoever has no seat then gets none.</summary>
     public async Task Remind(CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -44,14 +29,18 @@ internal sealed class SignUpMailer(
             return;
         }
 
+        var tomorrow = today.AddDays(1);
+        var running = await readModel.Query(
+            $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.EndOf(today)} AND dated < {Oslo.EndOf(tomorrow)}",
+            row => (Id: row.Text("id"), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))), cancellation);
+        var meeting = running.Where(it => PlannedDays.Meetings(it.Facts.Times, it.Facts.Programme).Any(day => day.Day == tomorrow));
         await store.Write(
             [
-                Statement.Of($"""
+                .. meeting.Select(it => Statement.Of($"""
                     INSERT INTO mail (recipient, type, at, attempts, next)
-                    SELECT r.registration, {SignUpMail.Tomorrow}, {now}, 0, {now} FROM registrant r JOIN activity_row a ON a.id = r.activity
-                    WHERE a.dated >= {Oslo.EndOf(today)} AND a.dated < {Oslo.EndOf(today.AddDays(1))} AND r.email IS NOT NULL
+                    SELECT registration, {ParticipantMail.Tomorrow}, {now}, 0, {now} FROM registrant WHERE activity = {it.Id} AND email IS NOT NULL
                     ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
-                    """),
+                    """)),
                 Statement.Of($"""
                     INSERT INTO mail_position (name, seq, registration) VALUES ({Reminders}, {(long)today.DayNumber}, {""})
                     ON CONFLICT (name) DO UPDATE SET seq = excluded.seq
@@ -109,26 +98,28 @@ internal sealed class SignUpMailer(
             await store.Write([.. activation], clock.Now(), cancellation);
         }
 
-        if ((await grains.Activity(of).Get(Caller.Public, cancellation)).Value is not { } activity
+        var days = await grains.AgendaQueries.OfActivity(of, cancellation);
+        var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
+        if (schedule is null
             || (await grains.Activity(of).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is not [var registration, ..]
-            || !SignUpMail.IsTrue(mail.Type, activity, registration, clock.GetUtcNow())
-            || (mail.Type == SignUpMail.SignedUp && await queue.HasNews(mail.Recipient, SignUpMail.Reshaped, cancellation)))
+            || !SignUpMail.IsTrue(mail.Type, schedule, registration)
+            || (mail.Type == ParticipantMail.SignedUp && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)))
         {
             return WrittenMail.Unneeded;
         }
 
-        var message = SignUpMail.TextOf(mail.Type) is { } hash
+        var message = ParticipantMail.TextOf(mail.Type) is { } hash
             ? (await store.ReadTexts($"activity/a:{of}", [hash], cancellation)).GetValueOrDefault(hash)?.Body : null;
-        if (message is null && SignUpMail.TextOf(mail.Type) is not null)
+        if (message is null && ParticipantMail.TextOf(mail.Type) is not null)
         {
             return WrittenMail.Unneeded;
         }
 
-        var (subject, text) = SignUpMail.Of(mail.Type, activity, registration, code, post.Site, message, who.Language);
+        var (subject, text) = SignUpMail.Of(mail.Type, schedule, registration, code, post.Site, message, who.Language);
         return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
         {
             // With each message comes the private link, which is what the first one is for.
-            WhenArrived = [Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {SignUpMail.SignedUp} AND at <= {mail.At}")],
+            WhenArrived = [Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}")],
         };
     }
 }

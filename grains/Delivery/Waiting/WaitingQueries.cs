@@ -23,7 +23,8 @@ namespace NetworkBackend.Waiting;
 /// thousands.
 /// </summary>
 [GrainType("waiting-queries"), StatelessWorker, Reentrant]
-internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, NetworkTasks networks, TimeProvider clock) : Grain, IWaitingQueries
+internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, NetworkTasks networks, ParticipantTasks participants, TimeProvider clock)
+    : Grain, IWaitingQueries
 {
     private const int AtOnce = 50;
 
@@ -48,7 +49,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         Caller staff = new(null, centre, Role.Reader, [], null);
         var tasks = await Task.WhenAll(
             Responses(staff, centre, cancellation), Hearings(centre, cancellation), Updates(staff, centre, cancellation),
-            Activities(staff, centre, cancellation),
+            Activities(staff, centre, cancellation), participants.Of(by, centre, cancellation),
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
             Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
@@ -154,9 +155,8 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     {
         var now = clock.GetUtcNow();
         ActivityFilter filter = new(centre, null, null, null, now - longestPeriod, null) { States = toCome, IsSoonestFirst = true };
-        var editor = staff with { Role = Role.Editor }; // for the exact number of offered seats
         var all = await All<ActivityView>(
-            last => GrainFactory.ActivityQueries.List(editor, filter, last is null ? null : new(last.Dated, last.Id), AtOnce, cancellation));
+            last => GrainFactory.ActivityQueries.List(staff, filter, last is null ? null : new(last.Dated, last.Id), AtOnce, cancellation));
         var ahead = all.Where(it => !(it.Starts <= now)).ToArray();
         return
         [
@@ -168,13 +168,13 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
                    EnglishTitle = InEnglish(it.Profile),
                    AskedBy = it.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
                },
-            .. await Calls(ahead, centre, cancellation),
+            .. await Calls(all.Where(it => it.LastStart > now), centre, cancellation),
             .. await Unheard(staff, centre, cancellation),
             .. await Reshaped(centre, now, cancellation),
         ];
     }
 
-    /// <summary>What other organisers have moved, cancelled or given another format, until the day has come.</summary>
+    /// <summary>What other organisers have moved, cancelled or given another format, until the last day has come.</summary>
     private async Task<IEnumerable<WaitingTask>> Reshaped(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
         var unseen = await readModel.Query(
@@ -186,7 +186,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             row => (Id: new ActivityId(row.Text("id")), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
             cancellation);
         return from it in unseen
-               where !(it.Facts.Times.Starts <= now)
+               where !(PlannedDays.Starts(it.Facts).LastOrDefault() <= now)
                select new WaitingTask(WaitingTypes.Reshaped, it.Facts.Profile.Title, Activity: it.Id) { EnglishTitle = InEnglish(it.Facts.Profile) };
     }
 

@@ -78,6 +78,12 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreO
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(View);
 
+    protected override void WhenRecorded(AppendExtras extras)
+    {
+        base.WhenRecorded(extras);
+        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+    }
+
     private async Task<Outcome<CentreView>> Write(
         Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation)
     {
@@ -138,7 +144,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation) => (await readModel.Query(
         $"""
         SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
-        UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND dated > {clock.GetUtcNow()}
+        UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
           AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
         """,
         row => row.Text("id"), cancellation)).Length > 0;

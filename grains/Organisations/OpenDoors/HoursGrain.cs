@@ -94,6 +94,12 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         }
     }
 
+    protected override void WhenRecorded(AppendExtras extras)
+    {
+        base.WhenRecorded(extras);
+        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+    }
+
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
     protected override async Task HandleDue(CancellationToken cancellation)
     {

@@ -34,6 +34,8 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     /// <summary>The snippet of a plain text with the most search terms, highlighted.</summary>
     public MarkedText Around(string text)
     {
+        // First, because it can shorten the text.
+        text = text.ReplaceLineEndings(" ");
         var matches = Matches(text).Take(MostCompared).ToImmutableArray();
         var best = matches.Select((first, i) => (first.Mark.Start, Count: Within(matches, i)))
             .OrderByDescending(it => it.Count).ThenBy(it => it.Start).FirstOrDefault();
@@ -41,7 +43,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         var before = from > 0 ? "… " : "";
         var marks = matches.Where(it => it.Mark.Start >= from && End(it.Mark) <= to).Select(
             it => new TextMark(it.Mark.Start - from + before.Length, it.Mark.Length));
-        return new($"{before}{text[from..to].ReplaceLineEndings(" ")}{(to < text.Length ? " …" : "")}", [.. marks]);
+        return new($"{before}{text[from..to]}{(to < text.Length ? " …" : "")}", [.. marks]);
     }
 
     /// <summary>The number of different search terms in the snippet that would start at a match. Matches are sorted, so only the closest are checked.</summary>

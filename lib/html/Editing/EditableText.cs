@@ -14,6 +14,9 @@ public sealed partial class EditableText
     /// <summary>How many places are tried to divide a text. Otherwise it is one part, such as a long list with empty lines.</summary>
     private const int MostTries = 40;
 
+    /// <summary>A text with more paragraphs is one part, because each part is rendered on its own.</summary>
+    private const int MostParagraphs = 5000;
+
     private readonly string written;
 
     /// <summary>The parts, in order and without the empty lines between them.</summary>
@@ -29,11 +32,12 @@ public sealed partial class EditableText
 
     /// <summary>The text after it was edited. Only changed parts are written anew.</summary>
     /// <param name="edited">The parts in their new order: the number of an unchanged one, or the HTML of a changed or new one.</param>
-    public string With(IEnumerable<EditedPart> edited)
+    /// <param name="longest">It stops as soon as the text is longer than this, and returns what it has.</param>
+    public string With(IEnumerable<EditedPart> edited, int longest = int.MaxValue)
     {
         StringBuilder text = new();
         var last = -1;
-        foreach (var part in edited)
+        foreach (var part in edited.TakeWhile(_ => text.Length <= longest))
         {
             if (part.Number is { } number && number >= 0 && number < parts.Length)
             {
@@ -65,7 +69,7 @@ public sealed partial class EditableText
     {
         ImmutableArray<Range> paragraphs = [.. Paragraph().Matches(written).Select(it => it.Index..(it.Index + it.Length))];
         var parts = ImmutableArray.CreateBuilder<(Range Place, string Html)>();
-        Divide(written, paragraphs, parts);
+        Divide(written, paragraphs.Length > MostParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs, parts);
         return parts.ToImmutable();
     }
 

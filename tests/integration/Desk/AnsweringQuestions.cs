@@ -30,7 +30,7 @@ public class AnsweringQuestions(RunningGateway gateway)
         using var again = await SignUp("Ola", ("mat", "Nøtteallergi"));
         string[] Summary() => [.. organiser.Page.QuerySelectorAll("main > ul:not(.tasks) > li").Select(it => it.TextContent)];
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Mat: Glutenfritt (2) · Nøtteallergi", "Overnatting: 2 personer, 1 har ikke svart"], Summary());
+        Assert.Equal(["Mat: Glutenfritt (2) · Nøtteallergi", "Overnatting: 2 personer, 2 har ikke svart"], Summary());
         Assert.Contains("Mat: Glutenfritt · Overnatting: ja", organiser.Page.QuerySelector(".paper")!.TextContent, StringComparison.Ordinal);
 
         // The activity asks something else now. What people have answered stays, and they can still correct it.

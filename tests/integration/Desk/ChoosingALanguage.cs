@@ -60,7 +60,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         Assert.StartsWith("Appointment ", mail.Subject, StringComparison.Ordinal);
         Uri link = new(mail.Text.Split('\n')[1]);
         await guest.Open(link.PathAndQuery);
-        await guest.Follow("Add to your calendar");
+        await guest.Follow("Download as a file");
         Assert.Contains("SUMMARY;LANGUAGE=en:Appointment", guest.Page.Body!.TextContent, StringComparison.Ordinal);
 
         await organiser.Open($"{path}/folk");

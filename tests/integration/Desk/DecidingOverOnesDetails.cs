@@ -67,7 +67,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         await eva.Press("Slett meg");
         Assert.Contains("Du er slettet", eva.Text, StringComparison.Ordinal);
         await eva.Open(link);
-        Assert.DoesNotContain("/pamelding/", eva.Address, StringComparison.Ordinal);
+        Assert.Contains("/mistet-lenken", eva.Address, StringComparison.Ordinal);
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{activity}/folk");
         Assert.DoesNotContain("Eva", organiser.Text, StringComparison.Ordinal);

@@ -47,7 +47,7 @@ public class SigningUp(RunningGateway gateway)
     /// <summary>The next day, somebody is unsure whether it worked.</summary>
     [Theory]
     [InlineData("Kari Prøve", "kari@senteret.example", "kari prøve", "Kari@Senteret.example"), InlineData("Kari Prøve", "912 34 567", "Kari", "+4791234567")]
-    public async Task gives_one_seat_to_somebody_who_signs_up_again(string name, string contact, string laterName, string laterContact)
+    public async Task asks_the_organisers_about_somebody_who_signs_up_again(string name, string contact, string laterName, string laterContact)
     {
         var (organiser, path, activity) = await Open("2");
         using var disposed = organiser;
@@ -56,18 +56,19 @@ public class SigningUp(RunningGateway gateway)
         using var other = await SignUp(activity, "Ola", contact);
 
         // Each sees a newcomer's page, and nothing of what is stored about the first.
-        Assert.All(new[] { first, later, other }, it => Assert.Contains("Du har plass", it.Text, StringComparison.Ordinal));
+        Assert.All(new[] { first, later }, it => Assert.Contains("Du har plass", it.Text, StringComparison.Ordinal));
+        Assert.DoesNotContain("Du har plass", other.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Rullestol", later.Text, StringComparison.Ordinal);
         Assert.NotEqual(first.Address, later.Address);
         await organiser.Open($"{path}/folk");
-        Assert.Equal([name, "Ola"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
+        Assert.Equal([name, laterName], organiser.Page.QuerySelectorAll("#kontakt li b").Select(it => it.TextContent));
         Assert.Contains("Glutenfritt", organiser.Text, StringComparison.Ordinal);
 
         await later.Press("Jeg kan ikke komme");
         await first.Open(first.Address);
         Assert.Contains("Du har plass", first.Text, StringComparison.Ordinal);
         await organiser.Open($"{path}/folk");
-        Assert.Contains("Spør om plassen skal bli ledig", organiser.Text, StringComparison.Ordinal);
+        Assert.Null(organiser.Page.QuerySelector("#kontakt"));
         Assert.DoesNotContain("Glutenfritt", organiser.Text, StringComparison.Ordinal);
     }
 

@@ -1,4 +1,6 @@
 using NetworkBackend.Api;
+using NetworkBackend.Tests.Activities;
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Gateway;
@@ -6,7 +8,7 @@ namespace NetworkBackend.Tests.Gateway;
 /// <summary>A gateway with room for few requests.</summary>
 public class NarrowGateway : RunningGateway
 {
-    internal override GatewayOptions Options => new() { ReadsPerMinute = 5, WritesPerMinute = 30, RejectionsPerMinute = 3 };
+    internal override GatewayOptions Options => new() { ReadsPerMinute = 5, WritesPerMinute = 30, RejectionsPerMinute = 3, SignUpsPerMinute = 1 };
 }
 
 public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway>
@@ -35,6 +37,21 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
         Assert.StartsWith("\"read\";r=0;t=", (await key.Get("/v1/search?q=nytt")).IsStatus(200).Header("RateLimit"), StringComparison.Ordinal);
         (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
         await RunningGateway.Draft(key, centre);
+    }
+
+    [Fact]
+    public async Task gives_a_guest_the_form_back()
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 5);
+        using Visitor guest = new(gateway.Public.Http.BaseAddress!);
+        HttpRequestMessage WithoutContact() => new(HttpMethod.Post, $"/pamelding/{there.Split('/')[^1]}")
+        {
+            Content = new FormUrlEncodedContent([new("nr", "0123456789abcdef"), new("navn", "Ola")]),
+        };
+
+        Assert.NotEqual(429, (await guest.Send(WithoutContact())).Status);
+        Assert.Equal(429, (await guest.Send(WithoutContact())).Status);
+        Assert.Equal("Ola", guest.Page.QuerySelector("[name=navn]")!.GetAttribute("value"));
     }
 
     [Fact]

@@ -20,6 +20,22 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task marks_the_right_word_after_line_breaks_from_windows()
+    {
+        var (owner, editor) = await Centre();
+        var created = await editor.Post("/v1/activities", new
+        {
+            owner, kind = "course", title = "Kurs", summary = "Én.\r\nTo.\r\nTa med termos", format = "physical",
+            starts = "2099-01-19T18:00", ends = "2099-01-19T20:00", pools = new { physical = new { } },
+        });
+        (await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+
+        var found = Assert.Single((await Found($"q=termos&centre={owner}")).Items);
+
+        Assert.Equal(["termos"], Marked(found.GetProperty("snippet")));
+    }
+
+    [Fact]
     public async Task puts_what_fits_best_first_and_of_that_the_newest()
     {
         var (owner, editor) = await Centre();

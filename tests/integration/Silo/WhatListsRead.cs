@@ -231,6 +231,9 @@ public sealed class WhatListsRead
         await using var silo = await SiloHost.StartQuietly(database, services => notes.StandBefore(services));
         await ListRows.Fill(silo.Get<IDatabase>());
 
+        // Tasks use the agenda's copy in memory, which is read whole once.
+        await silo.Grains.DoorQueries.Now(noon, none);
+
         List<string> wrong = [];
         foreach (var (by, what, ask) in asked.Concat(whole))
         {

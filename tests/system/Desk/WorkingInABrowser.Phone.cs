@@ -18,10 +18,10 @@ public partial class WorkingInABrowser
         await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 844 }, Locale = "nb-NO" });
         var page = await context.NewPageAsync();
         await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
-        foreach (var form in new[] { "aktiviteter/ny", "aktiviteter/ny?ganger=flere", "saker/ny" })
+        foreach (var (form, mostFields) in new[] { ("aktiviteter/ny", 7), ("aktiviteter/ny?ganger=flere", 8), ("saker/ny", 6) })
         {
             await page.GotoAsync($"{site.Address}/desk/sagatun/{form}");
-            Assert.InRange(await page.EvaluateAsync<int>(VisibleFields), 4, 6);
+            Assert.InRange(await page.EvaluateAsync<int>(VisibleFields), 4, mostFields);
             Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
             await Assertions.Expect(page.Locator(".send button").First).ToBeInViewportAsync(new() { Ratio = 1 });
         }

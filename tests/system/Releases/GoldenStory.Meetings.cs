@@ -39,6 +39,7 @@ internal sealed partial class GoldenStory
         await Evaluated(past);
         await Send(HttpMethod.Put, $"{past}/minutes", new { title = "Referat", text = "Vi ble enige om **neste** møte 18. september." }, "If-None-Match");
         await Send(HttpMethod.Post, $"{past}/report");
+        await ChangedPlace();
     }
 
     private async Task Evaluated(string there)

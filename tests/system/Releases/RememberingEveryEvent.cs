@@ -14,8 +14,11 @@ public class RememberingEveryEvent
 
     private static IReadOnlyCollection<string> Known { get; } = [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
 
-    /// <summary>Nobody can have these happen: days that differed are forgotten a month later. Each release has an example (<see cref="Text"/>).</summary>
-    private static readonly string[] ofALaterDay = ["hours.tidied", "offering.tidied"];
+    /// <summary>
+    /// Nobody can have these happen: days that differed are forgotten a month later, and only an upgrade converts repeats.
+    /// Each release has an example (<see cref="Text"/>).
+    /// </summary>
+    private static readonly string[] ofALaterDay = ["hours.tidied", "offering.tidied", "activity.repeats_converted"];
 
     [Fact]
     public async Task has_each_in_the_journal_of_some_release()

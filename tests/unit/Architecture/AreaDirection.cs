@@ -22,11 +22,6 @@ public partial class AreaDirection
         "Updates uses AgendaSources",
         "Updates uses AgendaSourcesCopy",
         "Updates uses SubmissionAnnouncement",
-
-        // A participant's e-mail is queued in the transaction of its reason.
-        "Activities uses MailQueue",
-        "Activities uses SignUpMail",
-        "Activities uses SignUpMailer",
     ];
 
     private static readonly Type[] types = typeof(GrainServices).Assembly.GetTypes();

@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Versions;
@@ -22,37 +24,39 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="Elsewhere">The caller's other centres, where the same activity can take place again.</param>
 /// <param name="IsCourse">True if the caller has said that a new activity takes place several times.</param>
 public sealed record ActivityFormModel(
-    ActivityView? Activity, Form<ActivityProfile> Form, ImmutableArray<OrganisationId> Elsewhere, bool IsCourse) : IFormModel<ActivityProfile>;
+    ActivityView? Activity, Form<ActivityProfile> Form, ImmutableArray<OrganisationId> Elsewhere, bool IsCourse) : IFormModel<ActivityProfile>
+{
+    /// <summary>True if a task has led here to complete the form.</summary>
+    public bool IsAsked { get; init; }
+}
 
 /// <summary>The model of the form that changes an activity's format or schedule.</summary>
 /// <param name="Activity">The current activity.</param>
 /// <param name="Outcome">The result of the dry run; null before it.</param>
-/// <param name="People">The number of registrations.</param>
-/// <param name="ToRing">Participants that cannot be notified by e-mail.</param>
-public sealed record FormatChangeModel(ActivityView Activity, ShapeOutcome? Outcome, int People, ImmutableArray<RegistrationView> ToRing)
+/// <param name="People">Those who would be told.</param>
+/// <param name="Days">What the agenda says of its days now.</param>
+public sealed record FormatChangeModel(ActivityView Activity, ShapeOutcome? Outcome, AffectedPeople People, ImmutableArray<Occurrence> Days)
 {
     /// <summary>The participants who would lose their seats.</summary>
-    public ImmutableArray<RegistrationView> Losing { get; init; } = [];
-
-    /// <summary>False if the installation sends no e-mail.</summary>
-    public bool HasMail { get; init; }
+    public ImmutableArray<RegistrationView> Losing { get; } =
+    [
+        .. from change in Outcome?.Consequences ?? []
+           where change is { Was: RegistrationState.Registered, State: RegistrationState.Waitlisted }
+           join who in People.Mailed.Concat(People.ToRing) on change.Id equals who.Id
+           select who,
+    ];
 }
 
 /// <summary>Creates and edits activities, and changes their format or schedule.</summary>
 internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    /// <summary>The form's option that changes only the time. It is in the same list as the values of <see cref="ActivityShape"/>.</summary>
-    public const string Moved = "Flyttet";
-
-    /// <summary>The option that changes only the number of seats.</summary>
-    public const string Resized = "Plasser";
-
     private const int LongestProgramme = 40_000;
 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("newActivityPage", "GET", "/desk/{organisation}/aktiviteter/ny", Role.Editor, ShowNew),
         new("proposeActivity", "POST", "/desk/{organisation}/aktiviteter/ny", Role.Editor, Save) { Buttons = ["apne", "bekreft"] },
+        new("unclearPage", "GET", "/desk/{organisation}/aktiviteter/uklart", Role.Reader, ShowUnclear),
         new("activityPage", "GET", "/desk/{organisation}/aktiviteter/{id}", Role.Reader, Show),
         new("saveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}", Role.Editor, Save) { Buttons = ["apne", "bekreft"] },
         new("moveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/trinn", Role.Editor, With(Find, Move))
@@ -65,8 +69,9 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
         {
             NeedsRecentSignIn = true,
             ButtonName = "form",
-            Buttons = ["gjor", Moved, Resized, .. Enum.GetNames<ActivityShape>()],
-            Publishes = (it, _) => Task.FromResult(it.Button == "gjor" ? PublicForm.Of([], it.Text("grunn")) : null),
+            Buttons = ["gjor", ShapeForm.Moved, ShapeForm.Resized, ShapeForm.Relocated, .. Enum.GetNames<ActivityShape>()],
+            Publishes = (it, _) => Task.FromResult(
+                it.Button == "gjor" ? PublicForm.Of([it.Text("var-sted")], $"{it.Text("grunn")}\n\n{it.Text("sted")}") : null),
         },
     ];
 
@@ -78,12 +83,18 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
         await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
 
+    private async Task<DeskResponse> ShowUnclear(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.Desk<UnclearPage>(request.At, await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation));
+
     private async Task<ActivityFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
         var activity = await Find(request, cancellation);
         var form = ActivityForm.Of(request, activity).AddEach(await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation));
         return activity is null && request.Values.ContainsKey("id") ? null
-            : new(activity, form, [.. StartingAgain.Elsewhere(request)], IsCourse: request.Query.ContainsKey("ganger"));
+            : new(activity, form, [.. StartingAgain.Elsewhere(request)], IsCourse: request.Query.ContainsKey("ganger"))
+            {
+                IsAsked = request.Query.ContainsKey("rett"),
+            };
     }
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, ActivityFormModel model, CancellationToken cancellation)
@@ -95,17 +106,46 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             return DeskWords.Unreadable(wrong is null ? request.At.Words.PublishedMeanwhile : request.At.Words.ProgrammeLine(wrong));
         }
 
+        if (request.Line("frist").Length > 0 && HoursForm.Day(request.Line("frist")) is null)
+        {
+            return DeskWords.Unreadable(request.At.Words.NoSuchDay);
+        }
+
         var profile = model.Form.Bind(request) with { Picture = edit.Picture };
+        if (activity is not null && await AskBeforeTelling(edit, activity, ChangeIn(edit, activity, profile, programme), cancellation) is { } question)
+        {
+            return question;
+        }
+
         var saved = activity is null ? await Propose(edit, profile, programme ?? [], cancellation)
             : await grains.Activity(activity.Id).Change(request.Command(), edit.Expected, ChangeIn(edit, activity, profile, programme), cancellation);
+        if (saved.Succeeded && request.Has(AffectedPeople.Answer))
+        {
+            return await AfterTelling(request, saved.Value.Id, cancellation);
+        }
+
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/aktiviteter/{it.Id}", StepIn(request) == default ? "lagret" : "aktivitet-publisert"));
+    }
+
+    /// <summary>The page that shows whom an edit touches; null if it touches nobody, has conflicts, or was confirmed there.</summary>
+    private async Task<DeskResponse?> AskBeforeTelling(Edit edit, ActivityView activity, ActivityChange change, CancellationToken cancellation)
+    {
+        var request = edit.Request;
+        if (request.Has(AffectedPeople.Answer) || !request.At.Conflicts.IsEmpty)
+        {
+            return null;
+        }
+
+        var affected = await grains.Activity(activity.Id).AffectedBy(request.By, change, cancellation);
+        return affected.IsEmpty ? null
+            : await renderer.Desk<AffectedPeoplePage>(request.At, await AffectedPeople.Of(request, activity, affected, cancellation));
     }
 
     private async Task<Outcome<ActivityView>> Propose(
         Edit edit, ActivityProfile profile, ImmutableArray<ProgrammeSession> programme, CancellationToken cancellation)
     {
         var request = edit.Request;
-        var format = request.Choice("format", ActivityFormat.Physical);
+        var format = LocationField.IsOnlineIn(request) ? ActivityFormat.Digital : request.Choice("format", ActivityFormat.Physical);
         PoolPlan seats = new(ActivitySeats.SeatsIn(request), []);
         SeatPlan plan = format == ActivityFormat.Digital ? new(null, seats, null)
             : new(seats, format == ActivityFormat.Hybrid ? PoolPlan.Unlimited : null, null);
@@ -114,6 +154,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             Meeting = request.Address("mote"),
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             CertificateAfter = request.Number("bevis"),
+            SignUpUntil = HoursForm.Day(request.Line("frist")),
             Then = StepIn(request),
             PictureAlt = edit.PictureAlt,
             Welcome = request.LineOrNull("mottak", NewActivityLimits.Welcome),
@@ -138,6 +179,9 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             Then = StepIn(request),
             ErasesEarlier = request.ErasesEarlier,
+            SignUpUntil = HoursForm.Day(request.Line("frist")),
+            RemovesSignUpUntil = request.Line("frist").Length == 0,
+            IsPlaceCorrection = request.Text(AffectedPeople.Answer) == AffectedPeople.Correction,
             PictureAlt = edit.PictureAlt,
             Welcome = request.Line("mottak", NewActivityLimits.Welcome),
             CertificateAfter = request.Number("bevis") != activity.CertificateAfter ? request.Number("bevis") ?? 0 : null,
@@ -185,32 +229,22 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Shows the result of a dry run, and applies the change after confirmation.</summary>
     private async Task<DeskResponse> ChangeShape(DeskRequest it, ActivityView activity, CancellationToken cancellation)
     {
-        // A change of time alone keeps the format.
-        var isMoved = it.Text("form") is Moved or "" or "lagre" or "gjor" || (it.Text("form") == nameof(ActivityShape.Postponed) && it.Time("fra") is not null);
-        var to = isMoved || it.Text("form") == Resized ? Enum.Parse<ActivityShape>(activity.Format.ToString()) : it.Choice("form", ActivityShape.Postponed);
-        ShapeChange change = new(
-            to, to is ActivityShape.Physical or ActivityShape.Hybrid ? ActivitySeats.NewSeats(it, activity, to, AttendanceMode.Physical, "plasser") : null,
-            to is ActivityShape.Digital or ActivityShape.Hybrid ? ActivitySeats.NewSeats(it, activity, to, AttendanceMode.Digital, "nettplasser") : null,
-            to is ActivityShape.Postponed or ActivityShape.Cancelled ? null : it.Time("fra"), null, Unanswered.Keep,
-            it.Line("grunn", ShapeChangeLimits.Reason));
-        if (isMoved && change.Starts is null)
-        {
-            return await Shape(it.With(it.At.Words.SayWhen), activity, null, cancellation);
-        }
-
+        var change = ShapeForm.Read(it, activity);
         var isDryRun = it.Button != "gjor";
-        change = change with { Meeting = it.Has("mote") ? it.Address("mote") ?? "" : null };
-        var outcome = await grains.Activity(activity.Id).Reshape(it.Command(), null, change, isDryRun, cancellation);
+        var outcome = change.Refusal ?? await grains.Activity(activity.Id).Reshape(it.Command(), null, change.Value!, isDryRun, cancellation);
         return !outcome.Succeeded ? await Shape(it.With(outcome.Refusal), activity, null, cancellation)
             : isDryRun ? await Shape(it, activity, outcome.Value, cancellation)
-            : await MustTellThemselves(it, activity, cancellation)
-                ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}/folk?gjort=lagret#beskjed") with { HasSaved = true }
-            : DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret");
+            : await AfterTelling(it, activity.Id, cancellation);
     }
 
-    /// <summary>True if people have signed up, and nobody sends them an e-mail about a change.</summary>
-    private async Task<bool> MustTellThemselves(DeskRequest it, ActivityView activity, CancellationToken cancellation) =>
-        activity.Pools.Any(pool => pool.Taken + pool.Waiting > 0) && !(await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable;
+    /// <summary>Leads to the list of whom to ring, if there is anybody.</summary>
+    private async Task<DeskResponse> AfterTelling(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    {
+        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        var followUps = await grains.Activity(id).FollowUps(request.By, mail.IsAvailable, cancellation);
+        var page = $"{request.At.Home}/aktiviteter/{id}";
+        return DeskResponse.To(followUps.Any(it => it.Kind == FollowUpKind.Change) ? $"{page}/folk" : page, "lagret");
+    }
 
     private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
         it.Id<ActivityId>() is { } id && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
@@ -218,20 +252,8 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
 
     private async Task<DeskResponse> Shape(DeskRequest it, ActivityView activity, ShapeOutcome? outcome, CancellationToken cancellation)
     {
-        var all = await grains.Activity(activity.Id).AllRegistrations(it.By, cancellation);
-        RegistrationView[] people = [
-            .. (all.Succeeded ? all.Value : []).Where(
-                who => who.State is RegistrationState.Registered or RegistrationState.Offered or RegistrationState.Waitlisted)];
-        var hasMail = (await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable;
-        var undelivered = await grains.Undelivered(people, cancellation);
-        FormatChangeModel changing = new(
-            activity, outcome, people.Length, [.. people.Where(who => !hasMail || who.Details?.Email is null || undelivered.ContainsKey(who.Id))])
-        {
-            Losing = [.. from change in outcome?.Consequences ?? []
-                         where change is { Was: RegistrationState.Registered, State: RegistrationState.Waitlisted }
-                         from who in people where who.Id == change.Id select who],
-            HasMail = hasMail,
-        };
+        var people = await AffectedPeople.Of(it, activity, outcome?.Affected ?? [], cancellation);
+        FormatChangeModel changing = new(activity, outcome, people, (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty());
         return await renderer.Desk<FormatChangePage>(it.At, changing);
     }
 

@@ -48,7 +48,11 @@ internal static class ActivityForm
         return form
             .Text(ActivityProfileFields.Title, words.Title, "tittel")
             .Add(isDraft ? time : null)
-            .Text(ActivityProfileFields.Place, words.Place, "sted")
+            .Add(activity?.Format == ActivityFormat.Digital ? null : LocationField.Of(at, profile.Location, offersOnline: activity is null),
+                (it, typed) => it with { Location = LocationField.In(typed) })
+            .Text(ActivityProfileFields.Place, words.Place, "sted", it => it with { Placeholder = words.RoomOrAddress })
+            .Add(AccessField(at, profile.Access),
+                (it, typed) => it with { Access = typed.Choices<OfferingAccess>("adgang") is [var access] ? access : null })
             .Add(activity is { Pools.IsEmpty: true } ? null : Field.Number(words.HowManySeats, "plasser", seats?.Capacity))
             .Add(activity?.Format == ActivityFormat.Hybrid && seats is not null ? Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity) : null)
             .Add(Field.Hidden("tilbud", profile.Offering?.Value),
@@ -58,6 +62,10 @@ internal static class ActivityForm
             .Text(ActivityProfileFields.Summary, site.WhatHappens, "om")
             .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)
+            .Folded(words.SignUpAndPrice)
+            .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
+            .Text(ActivityProfileFields.Price, site.Price, "pris")
+            .Text(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
             .Folded(words.MoreChoices)
             .Add(activity is null ? Field.Radios(site.Where, "format", Field.All<ActivityFormat>(words.WhereOf), nameof(ActivityFormat.Physical)) : null)
             .Add(activity?.Format == ActivityFormat.Physical ? null : Field.For(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting))
@@ -76,6 +84,12 @@ internal static class ActivityForm
             .Add(Field.Checkboxes(words.WhoContributes, "partner", at.Partners, profile.Partners.Select(it => it.Id.Value)), WithPartners)
             .Folded(words.KeepSeats)
             .AddEach(shares);
+    }
+
+    private static Field AccessField(DeskContext at, OfferingAccess? stored)
+    {
+        var options = Field.All<OfferingAccess>(at.Words.Of);
+        return Field.Select(at.Words.HowToCome, "adgang", stored is null ? options.Prepend(("", at.Words.NotChosenYet)) : options, $"{stored}");
     }
 
     private static ActivityProfile Blank(DeskContext at) => new(

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
@@ -19,6 +20,10 @@ internal static class ActivityHelp
                     $"Vel **{words.Once}** eller **{words.SeveralTimes}**. Skriv tittel, tid og stad.",
                     $"Choose **{words.Once}** or **{words.SeveralTimes}**. Enter the title, time and place."],
                 words[
+                    $"Svar på **{words.WhereIsIt}** Det som er hos et senter, følger adressen og de stengte dagene der.",
+                    $"Svar på **{words.WhereIsIt}** Det som er hos eit senter, følgjer adressa og dei stengde dagane der.",
+                    $"Answer **{words.WhereIsIt}** What is at a centre follows its address and closed days."],
+                words[
                     $"**{words.PublishAndOpen}** gjør den synlig. Folk melder seg på med navn og e-post eller telefon.",
                     $"**{words.PublishAndOpen}** gjer han synleg. Folk melder seg på med namn og e-post eller telefon.",
                     $"**{words.PublishAndOpen}** makes it visible. People sign up with a name and an e-mail address or phone number."],
@@ -36,9 +41,13 @@ internal static class ActivityHelp
                     $"Vel **{words.ChangeShape}**. Du ser kven det gjeld, før noko skjer.",
                     $"Choose **{words.ChangeShape}**. You see who is affected before anything happens."],
                 words[
-                    "Siden sier hvem som får e-post, og hvem dere må gi beskjed selv.",
-                    "Sida seier kven som får e-post, og kven de må gi beskjed sjølve.",
-                    "The page says who gets an e-mail, and who you need to tell yourselves."],
+                    $"Et kurs kan endres til siste dag. Se **{words.SingleDays}**.",
+                    $"Eit kurs kan endrast til siste dag. Sjå **{words.SingleDays}**.",
+                    $"A course can change until its last day. See **{words.SingleDays}**."],
+                words[
+                    $"De som ikke får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
+                    $"Dei som ikkje får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
+                    $"Those who get no e-mail are under **{words.ContactThese}**. Ring them, and press **{words.HasBeenTold}**."],
                 words[
                     $"De andre sentrene som arrangerer, ser endringen under **{words.Waiting}**.",
                     $"Dei andre sentera som arrangerer, ser endringa under **{words.Waiting}**.",
@@ -55,6 +64,10 @@ internal static class ActivityHelp
                     $"Tar frivillige imot? **{words.MakeDoorLink}** viser dem bare navnene, uten innlogging.",
                     $"Tek frivillige imot? **{words.MakeDoorLink}** viser dei berre namna, utan innlogging.",
                     $"Are volunteers at the door? **{words.MakeDoorLink}** shows them only the names, without signing in."],
+                words[
+                    "Står noen der to ganger? Begge påmeldingene gjelder. Spør personen før du melder av den ene.",
+                    "Står nokon der to gonger? Begge påmeldingane gjeld. Spør personen før du melder av den eine.",
+                    "Is someone there twice? Both sign-ups count. Ask the person before you cancel either."],
                 words[
                     $"Har noen mistet lenken sin? Velg **{words.More}** ved navnet, og så **{words.ShowPrivateLink}**.",
                     $"Har nokon mista lenka si? Vel **{words.More}** ved namnet, og så **{words.ShowPrivateLink}**.",

@@ -29,6 +29,21 @@ internal sealed class ActivityMessages : IDeskMessages
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new(
+            "activity.untold",
+            "Ring og si fra om en endring",
+            "Ring og sei frå om ei endring",
+            "Ring to tell people about a change"),
+        new(
+            "activity.duplicate",
+            "Påmeldt to ganger? Snakk med personen før dere melder av",
+            "Påmeld to gonger? Snakk med personen før de melder av",
+            "Signed up twice? Talk to them before you cancel either"),
+        new(
+            "agenda.unclear",
+            "Si hvor det er, og hvem som kan komme",
+            "Sei kvar det er, og kven som kan kome",
+            "Say where it is, and who can come"),
+        new(
             "activity.call",
             "Ring og si at det er en ledig plass",
             "Ring og sei at det er ein ledig plass",
@@ -52,6 +67,31 @@ internal sealed class ActivityMessages : IDeskMessages
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
+        new(
+            "activity.sign_up_url",
+            "Skriv hele nettadressen til påmeldingen.",
+            "Skriv heile nettadressa til påmeldinga.",
+            "Enter the whole web address for signing up."),
+        new(
+            "activity.no_such_house",
+            "Det senteret er lagt ned. Velg et annet sted.",
+            "Det senteret er lagt ned. Vel ein annan stad.",
+            "That centre has closed down. Choose another place."),
+        new(
+            "activity.day_was_held",
+            "Dager som er holdt, må bli stående. Endre bare dagene som er igjen.",
+            "Dagar som er haldne, må bli ståande. Endre berre dagane som er att.",
+            "Days that were held have to stay. Change only the days that remain."),
+        new(
+            "shape.days",
+            "Flytt enten alt eller enkelte dager. Hver dag må ha sin egen dato, og minst én må bli igjen.",
+            "Flytt anten alt eller enkelte dagar. Kvar dag må ha sin eigen dato, og minst éin må bli att.",
+            "Move either everything or single days. Each day needs its own date, and at least one must stay."),
+        new(
+            "shape.attended",
+            "De som har vært med, beholder plassen. Skriv flere plasser, eller meld av noen først.",
+            "Dei som har vore med, beheld plassen. Skriv fleire plassar, eller meld av nokon først.",
+            "Those who have attended keep their seats. Enter more seats, or cancel some sign-ups first."),
         new(
             "activity.not_organiser",
             "Senteret deres arrangerer ikke denne aktiviteten. Svar ja på invitasjonen først.",

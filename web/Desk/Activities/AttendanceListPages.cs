@@ -33,6 +33,9 @@ public sealed record AttendanceListModel(
     /// <summary>True when people arrive, and can be ticked off.</summary>
     public bool IsTheDay { get; init; }
 
+    /// <summary>True on a day without a course that goes on later. Somebody who is added then has not attended.</summary>
+    public bool IsBetweenDays { get; init; }
+
     /// <summary>The day of the list, of an activity over several; null for one day.</summary>
     public DateOnly? Day { get; init; }
 
@@ -92,10 +95,8 @@ public sealed record AttendanceListModel(
     /// <summary>Those who come and have to be called, because an e-mail did not arrive.</summary>
     public RegistrationView[] Unreached => [.. Seated.Concat(Waiting).Where(it => Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed)];
 
-    /// <summary>True if the same name and contact occur in another registration.</summary>
-    public bool IsTwice(RegistrationView who) => who.Details is { } one && Seated.Concat(Waiting).Any(it => it.Id != who.Id && it.Details is { } other
-        && string.Equals(one.Name, other.Name, StringComparison.OrdinalIgnoreCase)
-            && string.Equals(one.Email ?? one.Phone, other.Email ?? other.Phone, StringComparison.OrdinalIgnoreCase));
+    /// <summary>Those whom organisers should contact.</summary>
+    public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
 }
 
 /// <summary>The attendance list: records who attends, and adds participants who did not register.</summary>
@@ -110,7 +111,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         new("changeDoorList", "POST", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, With<ActivityId>(Change))
         {
             NeedsRecentSignIn = true,
-            Buttons = ["privat", "ny-lenke", "rett", "ny", "beskjed", "lenke", "trekk", "ja", "angre", "behold", "her", "slett", "fjern"],
+            Buttons = ["privat", "ny-lenke", "rett", "ny", "beskjed", "lenke", "trekk", "ja", "angre", "behold", "her", "slett", "fjern", "kontaktet"],
         },
         new("allCertificates", "GET", "/desk/{organisation}/aktiviteter/{id}/kursbevis", Role.Editor, With<ActivityId>(CertifyAll))
             { NeedsRecentSignIn = true },
@@ -142,12 +143,17 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             Sought = it.Query["sok"].ToString().Trim() is { Length: <= 200 } sought ? sought : "",
             HasMail = (await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable,
             IsTheDay = activity.Starts - ActivityView.Arrival <= it.At.Site.Now,
+            IsBetweenDays = IsBetweenDays(activity, it.At.Site.Now),
             Door = await grains.Activity(id).DoorLink(it.By, cancellation),
             Day = DayOf(it, activity),
             PrivateLink = privateLink,
         };
+        door = door with { FollowUps = await grains.Activity(id).FollowUps(it.By, door.HasMail, cancellation) };
         return await renderer.Desk<AttendanceListPage>(it.At, door);
     }
+
+    private static bool IsBetweenDays(ActivityView activity, DateTimeOffset now) =>
+        activity.LastStart > now && !activity.Days.IsEmpty && !activity.Days.Contains(DateOnly.FromDateTime(NorwegianDates.Local(now)));
 
     private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
 
@@ -169,7 +175,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     {
         List<ImmutableArray<byte>> sheets = [];
         var all = (await grains.Activity(id).AllRegistrations(request.By, cancellation)).OrEmpty();
-        foreach (var person in all.Where(it => it.State == RegistrationState.Attended).OrderBy(it => it.Details?.Name, NorwegianOrder.Names))
+        foreach (var person in all.Where(it => it.HasAttended).OrderBy(it => it.Details?.Name, NorwegianOrder.Names))
         {
             var file = await grains.Activity(id).Certificate(request.By, person.Id, ActivityFileFormat.Html, cancellation);
             sheets.AddRange(file.Succeeded ? [file.Value.Content] : []);
@@ -211,6 +217,8 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             "behold" => (await activity.Choose(it.Command(), new(it.Text("hvem")), it.Choice("hvordan", AttendanceMode.Physical), cancellation)).Refusal,
             "her" => (await Tick(activity, it.Command(), new(it.Text("hvem")), day, cancellation)).Refusal,
             "slett" => (await activity.EraseEntry(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
+            "kontaktet" => await activity.CompleteFollowUp(
+                it.Command(), new(new(it.Text("hvem")), it.Choice("om", FollowUpKind.Change)), it.Number("sett") ?? 0, cancellation),
             "fjern" => (await activity.Cancel(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
             _ => it.At.Words.UnknownButton,
         };

@@ -47,7 +47,7 @@ internal static class AttendanceSheet
 
     /// <summary>The note, and what the same person said who signed up again.</summary>
     private static string NotesOn(RegistrationView it, DeskWords words) => string.Join(" ", new[] { it.Details?.Note }
-        .Concat((it.Repeats.IsDefault ? [] : it.Repeats).SelectMany(again => new[] { words.SignedUpAgain(again, it.Party), again.Note }))
+        .Concat(it.SeatlessRepeats.SelectMany(again => new[] { words.SignedUpAgain(again, it.Party), again.Note }))
         .OfType<string>());
 
     /// <summary>Returns those who come or wait, sorted by name.</summary>

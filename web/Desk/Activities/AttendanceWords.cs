@@ -12,8 +12,6 @@ internal static class AttendanceWords
     {
         public string AllCertificates => words[
             "Skriv ut kursbevis til alle", "Skriv ut kursbevis til alle", "Print certificates for everyone"];
-        public string IsTwice => words[
-            "Står i lista mer enn én gang", "Står i lista meir enn éin gong", "On the list more than once"];
         public string SizeOfGroup => words[
             "Hvor mange kommer sammen?", "Kor mange kjem saman?", "How many are coming together?"];
         public string SaidYes => words["Har takket ja", "Har takka ja", "Has accepted"];
@@ -61,9 +59,9 @@ internal static class AttendanceWords
         public string ShowPrivateLink => words[
             "Vis personens egen lenke", "Vis personen si eiga lenke", "Show this person’s link"];
         public string GivePrivateLink => words[
-            "Med lenken kan personen svare, melde seg av og hente bevis. Den viser ikke det som står her. Send den bare til personen selv.",
-            "Med lenka kan personen svare, melde seg av og hente bevis. Ho viser ikkje det som står her. Send ho berre til personen sjølv.",
-            "With the link they can reply, cancel and get a certificate. It does not show what is written here. Send it only to them."];
+            "Med lenken kan personen svare, melde seg av og hente bevis med navn. Den viser ikke resten av det som står her. Send den bare til personen selv.",
+            "Med lenka kan personen svare, melde seg av og hente bevis med namn. Ho viser ikkje resten av det som står her. Send ho berre til personen sjølv.",
+            "With the link they can reply, cancel and get a certificate with their name. It does not show the rest of what is written here. Send it only to them."];
         public string OthersHaveTheirLink => words[
             "Har andre fått lenken?", "Har andre fått lenka?", "Do others have the link?"];
         public string ReplacingMeans => words[
@@ -80,10 +78,6 @@ internal static class AttendanceWords
             "Has another sign-up, which holds no seat. Ask whether they are coming after all:"];
         public string AboutTheAppointment => words[
             "Beskjed om avtalen", "Beskjed om avtala", "A message about your appointment"];
-        public string CountedTwice(int people) => words[
-            $"Nettstedet teller {people} til, fordi noen har meldt seg på flere ganger. Slik kan ingen prøve seg fram til hvem som kommer.",
-            $"Nettstaden tel {people} til, fordi nokon har meldt seg på fleire gonger. Slik kan ingen prøve seg fram til kven som kjem.",
-            $"The site counts {people} more, because someone has signed up several times. That way nobody can work out who is coming by trying names."];
         public string TheirCertificate => words["Last ned beviset", "Last ned beviset", "Download the certificate"];
         public string HaveNotConfirmed(int people) => people == 1
             ? words[

@@ -24,10 +24,6 @@ internal static class FormatChangeWords
             "Plassar på nett. La stå tomt om det er plass til alle",
             "Seats online. Leave empty if there is room for everyone"];
         public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "must choose again by"];
-        public string EverybodyIsTold => words[
-            "De andre får beskjed på e-post, én gang.",
-            "Dei andre får beskjed på e-post, éin gong.",
-            "The others are told by e-mail, once."];
         public string WhatBecomesOfIt => words["Hva skal skje?", "Kva skal skje?", "What should happen?"];
         public string BecomesDigital => words["Den blir på nett", "Den blir på nett", "It will be online"];
         public string BecomesBoth => words[

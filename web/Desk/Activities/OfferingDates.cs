@@ -27,6 +27,7 @@ internal static class OfferingDates
             ("tilbud", id.Value), ("tittel", text?.Title), ("om", text?.Body),
             ("fra", Field.Local(date?.Starts)), ("til", Field.Local(date?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
+            (LocationField.Name, LocationField.ValueOf(place.Location)),
             ("format", (place.Town is null ? ActivityFormat.Digital : ActivityFormat.Physical).ToString()));
     }
 }

@@ -93,6 +93,9 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
 
         var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
         var saved = await grains.Centre(request.Organisation).Edit(edit.Command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation);
+
+        // The next page then shows the new address on activities, and whom to ring about it.
+        await grains.HouseWatch.CatchUp(cancellation);
         return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
     }
 }

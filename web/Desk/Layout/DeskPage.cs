@@ -43,6 +43,9 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     /// <summary>True for a form that sends no text to save.</summary>
     public bool KeepsNothing { get; init; }
 
+    /// <summary>True for public forms that take a seat or send an e-mail. Their handler heeds <see cref="DeskRequest.IsOverLimit"/>.</summary>
+    public Func<IFormCollection, bool>? CountsAsSignUp { get; init; }
+
     /// <summary>True if the path has the secret code of a private link.</summary>
     public bool HasCode => Pattern.Contains("{kode}", StringComparison.Ordinal);
 

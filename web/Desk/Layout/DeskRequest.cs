@@ -77,6 +77,9 @@ public sealed record DeskRequest(
     /// <summary>True after <see cref="DeskResponse.OpensPage"/>, until the browser closes.</summary>
     public bool HasOpened { get; init; }
 
+    /// <summary>True if the sender's address has made too many sign-ups. The form is then given back, and nothing is done.</summary>
+    public bool IsOverLimit { get; init; }
+
     /// <summary>The submitted fields; empty for a GET request.</summary>
     public IFormCollection Form => At.Form;
 

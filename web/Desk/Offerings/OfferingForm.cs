@@ -5,6 +5,7 @@ using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Activities;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -95,6 +96,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             .Add(Field.Checkbox(words.AlsoOnHolidays, "helligdag", Facts.Times.OnHolidays))
             .Add(Field.Checkbox(words.NoFixedTimes, "uten-tider", IsOnRequest))
             .Folded(words.WhereIsIt)
+            .Add(LocationField.Of(request.At, Facts.Place.Location), WithLocation)
             .Add(Field.Checkbox(words.OnlineOrByTelephone, "nett", Saved is not null && Facts.Place.Town is null))
             .Text(OfferingFactsFields.PlaceTown, words.TownOf, "sted")
             .Text(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
@@ -209,6 +211,21 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
 
     /// <summary>A day as <c>date</c> fields have it.</summary>
     internal static string? Machine(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+    /// <summary>A chosen house brings its town and address. Elsewhere, the centre's own address is no longer right.</summary>
+    private static OfferingFacts WithLocation(OfferingFacts facts, DeskRequest request)
+    {
+        var location = LocationField.In(request);
+        var centre = location?.Centre ?? facts.Place.Location?.Centre ?? request.Organisation;
+        var house = New(request.At, request.At.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile).Facts.Place;
+        var place = location switch
+        {
+            { Kind: LocationKind.House } => facts.Place with { Town = house.Town ?? facts.Place.Town, Address = house.Address },
+            not null when facts.Place.Address == house.Address => facts.Place with { Address = null },
+            _ => facts.Place,
+        };
+        return facts with { Place = place with { Location = location } };
+    }
 
     /// <summary>The stored times are seen at first, apart from how often they are. One empty time is folded away.</summary>
     private Field TimeField(int index, DeskContext at)

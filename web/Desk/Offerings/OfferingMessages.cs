@@ -61,6 +61,11 @@ internal sealed class OfferingMessages : IDeskMessages
     public ImmutableArray<DeskMessage> Refusals =>
     [
         new(
+            "offering.not_in_house",
+            "Adressen passer ikke med senteret du valgte. Velg «Et annet sted», eller rett adressen.",
+            "Adressa passar ikkje med senteret du valde. Vel «Ein annan stad», eller rett adressa.",
+            "The address is not that of the centre you chose. Choose ‘Somewhere else’, or correct the address."),
+        new(
             "offering.not_found",
             "Tilbudet finnes ikke lenger.",
             "Tilbodet finst ikkje lenger.",

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.Html.Editing;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Web.Desk.Pasting;
 
@@ -18,8 +19,23 @@ public static partial class EditedTexts
     /// </summary>
     private const string Parts = "~html";
 
-    /// <summary>Returns the form with the edited texts.</summary>
-    public static IFormCollection Applied(IFormCollection form)
+    /// <summary>The longest text that any editor may save.</summary>
+    public const int Limit = UpdateTextLimits.Body;
+
+    /// <summary>A text that is somewhat too long is converted, so that its writer gets it back to shorten it.</summary>
+    private const int LongestConverted = 2 * Limit;
+
+    private const int LongestParts = 10 * Limit;
+    private const int MostParts = 10_000;
+
+    /// <summary>A form has at most one editor for each language.</summary>
+    private const int MostEditors = 8;
+
+    /// <summary>True for the names that editors have. No other field is converted.</summary>
+    public static bool IsEditor(string name) => name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
+
+    /// <summary>Returns the form with the edited texts; null if it has too much to convert.</summary>
+    public static IFormCollection? Applied(IFormCollection form)
     {
         if (form.Keys.All(it => !it.EndsWith(Parts, StringComparison.Ordinal)))
         {
@@ -27,13 +43,15 @@ public static partial class EditedTexts
         }
 
         var fields = form.Where(it => !it.Key.EndsWith(Parts, StringComparison.Ordinal)).ToDictionary(it => it.Key, it => it.Value, StringComparer.Ordinal);
-        foreach (var (name, value) in form.Where(it => it.Key.EndsWith(Parts, StringComparison.Ordinal)))
+        string[] editors = [.. fields.Keys.Where(it => IsEditor(it) && form.ContainsKey(it + Parts))];
+        foreach (var name in editors)
         {
-            var text = name[..^Parts.Length];
-            if (PartsIn(value.ToString()) is { } parts)
+            if (editors.Length > MostEditors || Edited(form[name].ToString(), form[name + Parts].ToString()) is not { } text)
             {
-                fields[text] = new StringValues(EditableText.Of(form[text].ToString().ReplaceLineEndings("\n")).With(parts));
+                return null;
             }
+
+            fields[name] = new StringValues(text);
         }
 
         return new FormCollection(fields, form.Files);
@@ -41,6 +59,22 @@ public static partial class EditedTexts
 
     /// <summary>A text as it looks, in which the desk's script knows each part by its number.</summary>
     public static string Html(string? text) => string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(Numbered));
+
+    private static string? Edited(string written, string json)
+    {
+        if (written.Length > LongestConverted || json.Length > LongestParts)
+        {
+            return null;
+        }
+
+        var text = PartsIn(json) switch
+        {
+            null => written,
+            { Length: > MostParts } => null,
+            var parts => EditableText.Of(written.ReplaceLineEndings("\n")).With(parts, LongestConverted),
+        };
+        return text?.Length > LongestConverted ? null : text;
+    }
 
     private static string Numbered(string html, int number)
     {
@@ -51,7 +85,7 @@ public static partial class EditedTexts
             ? html.Insert(end, mark) : $"<div{mark}>{html}</div>";
     }
 
-    private static IEnumerable<EditedPart>? PartsIn(string json)
+    private static EditedPart[]? PartsIn(string json)
     {
         try
         {

@@ -29,7 +29,7 @@ public sealed record OwnRegistrationModel(
     public ImmutableArray<Occurrence> Days { get; init; } = [];
 
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
-    public bool IsAsked => HasOpenEvaluation && Registration.State is RegistrationState.Registered or RegistrationState.Attended;
+    public bool IsAsked => HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
 
     /// <summary>True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any more.</summary>
     public bool IsOverWithoutThem(DateTimeOffset now) => Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
@@ -48,10 +48,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", "/pamelding/{id}", Role.None, Show),
-        new(DeskPages.SignUpName, "POST", "/pamelding/{id}", Role.None, SignUp),
+        new("signUp", "POST", "/pamelding/{id}", Role.None, SignUp) { CountsAsSignUp = _ => true },
         new("ownSignUpPage", "GET", "/pamelding/{id}/{kode}", Role.None, ShowOwn),
         new("changeOwnSignUp", "POST", "/pamelding/{id}/{kode}", Role.None, ChangeOwn)
-            { Buttons = ["bevis", "rett", "ny-lenke", "slett", "ja", "avmeld"] },
+        {
+            Buttons = ["bevis", "rett", "ny-lenke", "slett", "ja", "avmeld"],
+            CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains("ny-lenke"),
+        },
         new("ownCertificate", "GET", "/pamelding/{id}/{kode}/kursbevis.docx", Role.None, Certify),
         new("readMinutesPage", "GET", "/pamelding/{id}/{kode}/referat", Role.None, ShowMinutes),
         new("agreeToMinutes", "POST", "/pamelding/{id}/{kode}/referat", Role.None, Agree),
@@ -65,6 +68,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         if (await Find(it, cancellation) is not { } activity)
         {
             return DeskResponse.To(it.At.Site.Links.Activities);
+        }
+
+        if (it.IsOverLimit)
+        {
+            return await Form(it.With($"{it.At.Words.NotSignedUpYet} {it.At.Words.TooManyAtOnce}"), activity, cancellation);
         }
 
         if (!it.HasFormNumber)
@@ -108,7 +116,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
         return request.HasFormNumber && request.Id<ActivityId>() is { } id && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
             ? DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "ny-lenke")
-            : DeskResponse.To(request.At.Site.Links.Activities) with { CountsAsGuess = true };
+            : LostLinkPages.ForEndedLink(request);
     }
 
     private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation)
@@ -132,6 +140,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is not [var mine, ..])
         {
             return await WithoutRegistration(it, cancellation);
+        }
+
+        if (it.IsOverLimit)
+        {
+            return await ShowOwn(it.With(it.At.Words.TooManyAtOnce), cancellation);
         }
 
         var activity = grains.Activity(id);
@@ -195,7 +208,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return await Find(it, cancellation) is { } activity
             && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
             ? await renderer.Desk<ReadMinutesPage>(it.At, new MinutesModel(activity, minutes, code))
-            : DeskResponse.To(it.At.Site.Links.Activities) with { CountsAsGuess = true };
+            : LostLinkPages.ForEndedLink(it);
     }
 
     /// <summary>Approves the minutes in the version that was read.</summary>

@@ -15,6 +15,23 @@ internal static class SignUpWords
             "Skriv en e-postadresse eller et telefonnummer.",
             "Skriv ei e-postadresse eller eit telefonnummer.",
             "Enter an e-mail address or a phone number."];
+        public string NotSignedUpYet => words["Du er ikke påmeldt ennå.", "Du er ikkje påmeld enno.", "You are not signed up yet."];
+        public string TooManyAtOnce => words[
+            "Mange sender fra samme nett akkurat nå. Vent litt, og trykk på knappen igjen.",
+            "Mange sender frå same nett akkurat no. Vent litt, og trykk på knappen igjen.",
+            "Many people are sending from the same network just now. Wait a moment, and press the button again."];
+        public string DoorSeesNames => words[
+            "De som tar imot i døra, ser navnet ditt.",
+            "Dei som tek imot i døra, ser namnet ditt.",
+            "Those who meet people at the door see your name."];
+        public string OwnLinkMeans => words[
+            "Alle som har denne lenken, ser dette. Det gjør også de som arrangerer.",
+            "Alle som har denne lenka, ser dette. Det gjer òg dei som arrangerer.",
+            "Anyone who has this link sees this. So do the organisers."];
+        public string LeavingACourseMeans => words[
+            "Dette gjelder alle dagene som er igjen. Dagene du var med, teller fortsatt. Trenger du bevis, så hent det innen sju dager.",
+            "Dette gjeld alle dagane som er att. Dagane du var med, tel framleis. Treng du bevis, så hent det innan sju dagar.",
+            "This is for all remaining days. The days you attended still count. If you need a certificate, get it within seven days."];
         public string NoSignUpNow => words[
             "Det er ikke påmelding til denne aktiviteten nå.",
             "Det er ikkje påmelding til denne aktiviteten no.",
@@ -43,9 +60,9 @@ internal static class SignUpWords
         public string YesCorrectIt => words["Ja, rett adressen", "Ja, rett adressa", "Yes, correct the address"];
         public string MustSignOff => words["Må du melde deg av?", "Må du melde deg av?", "Do you need to cancel?"];
         public string SigningOffMeans => words[
-            "Da får noen andre plassen. Har du meldt deg på flere ganger, så ring oss heller.",
-            "Då får nokon andre plassen. Har du meldt deg på fleire gonger, så ring oss heller.",
-            "Then someone else gets the seat. If you have signed up more than once, please ring us instead."];
+            "Da får noen andre plassen.",
+            "Då får nokon andre plassen.",
+            "Then someone else gets the seat."];
         public string People(int number) => number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
 
         public string HowDoYouCome => words[
@@ -130,9 +147,9 @@ internal static class SignUpWords
             "Ta vare på denne lenka. Med ho kan du svare, melde deg av eller slette det vi har om deg.",
             "Keep this link. With it you can reply, cancel, or erase what we hold about you."];
         public string SeatLinkMeans => words[
-            "Denne lenken viser ikke navn, telefon, e-post eller det du har skrevet. Vil du se eller rette det, så si fra til dem som arrangerer.",
-            "Denne lenka viser ikkje namn, telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer.",
-            "This link does not show your name, phone, e-mail or what you wrote. To see or correct those, tell the organisers."];
+            "Kursbeviset har navnet ditt, og alle med denne lenken kan hente det. Lenken viser ikke telefon, e-post eller det du har skrevet. Vil du se eller rette det, så si fra til dem som arrangerer.",
+            "Kursbeviset har namnet ditt, og alle med denne lenka kan hente det. Lenka viser ikkje telefon, e-post eller det du har skrive. Vil du sjå eller rette det, så sei frå til dei som arrangerer.",
+            "The certificate has your name, and anyone with this link can get it. The link does not show your phone, e-mail or what you wrote. To see or correct those, tell the organisers."];
         public string OthersHaveLink => words[
             "Har andre fått lenken din?", "Har andre fått lenka di?", "Do others have your link?"];
         public string NewLinkMeans => words[
@@ -162,9 +179,9 @@ internal static class SignUpWords
         public string SaveDetails => words["Lagre det jeg har rettet", "Lagre det eg har retta", "Save my corrections"];
         public string EraseMe => words["Slett meg", "Slett meg", "Erase my details"];
         public string ErasingMeMeans => words[
-            "Vi sletter alt i denne påmeldingen, med en gang. Har ikke aktiviteten begynt, mister du også plassen.",
-            "Vi slettar alt i denne påmeldinga, med ein gong. Har ikkje aktiviteten byrja, mistar du òg plassen.",
-            "We erase everything in this sign-up at once. If the activity has not started, you also lose your seat."];
+            "Vi sletter alt i denne påmeldingen, med en gang. Er det dager igjen, mister du også plassen.",
+            "Vi slettar alt i denne påmeldinga, med ein gong. Er det dagar att, mistar du òg plassen.",
+            "We erase everything in this sign-up at once. If any days remain, you also lose your seat."];
         public string YouAreErased => words["Du er slettet", "Du er sletta", "Your details are erased"];
         public string YouAreErasedLead => words[
             "Navnet ditt og alt du skrev i denne påmeldingen, er borte. Lenken du hadde, virker ikke mer.",

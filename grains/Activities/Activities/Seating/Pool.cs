@@ -20,7 +20,7 @@ internal sealed record Pool
     /// <summary>The number of seats with a confirmed registration.</summary>
     public int Taken { get; private init; }
 
-    /// <summary>The number of taken seats whose registrants attended.</summary>
+    /// <summary>The number of people who attended, also those who left a course afterwards.</summary>
     public int Attended { get; private init; }
 
     /// <summary>The number of seats reserved by an open offer.</summary>
@@ -64,9 +64,6 @@ internal sealed record Pool
     /// <summary>True if more seats are held than exist.</summary>
     public bool IsOverfull => Free(Everybody) < 0;
 
-    /// <summary>Of an apparent pool: the seats that concealed repeats seem to have, and that other people really have.</summary>
-    public int GivenTwice(Pool exact) => Math.Min(0, exact.Free(Everybody)) - Math.Min(0, Free(Everybody));
-
     /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
     public bool TakesFromAll(Registration who) => ShareOf(who) is var share && Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
 
@@ -80,7 +77,7 @@ internal sealed record Pool
 
         if (!who.Waits)
         {
-            return this;
+            return who.LeftAfterAttending ? this with { Attended = Attended + who.Party } : this;
         }
 
         var queue = QueueOf(who);
@@ -102,7 +99,7 @@ internal sealed record Pool
 
         if (!who.Waits)
         {
-            return this;
+            return who.LeftAfterAttending ? this with { Attended = Attended - who.Party } : this;
         }
 
         var queue = QueueOf(who);

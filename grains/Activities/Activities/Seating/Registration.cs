@@ -32,8 +32,8 @@ internal sealed record Registration(
     public RegistrationId? RepeatOf { get; init; }
 
     /// <summary>
-    /// True for a repeated registration whose maker must not learn that it is one: anybody can type a name and an address. It has the states that a newcomer
-    /// would have, counts in public numbers, and does not end with the first one.
+    /// True for a repeat from before release 0.6.0 whose maker was not told that it is one. Such repeats remain only
+    /// where they or their activity had ended by then.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsConcealed { get; init; }
@@ -72,10 +72,19 @@ internal sealed record Registration(
     [JsonIgnore]
     public bool IsActive => State is not (RegistrationState.Cancelled or RegistrationState.Attended);
 
-    /// <summary>True if outsiders take it for a person of its own, so that it gets notifications like one.</summary>
+    /// <summary>False for a repeat whose person hears of changes through the first registration.</summary>
     [JsonIgnore]
-    public bool IsApparent => RepeatOf is null || IsConcealed;
+    public bool GetsNotices => RepeatOf is null || IsConcealed;
 
-    /// <summary>The same registration as if nobody had signed up before it.</summary>
-    public Registration AsNewcomer() => this with { RepeatOf = null };
+    /// <summary>True if the registrant has a seat or waits for one, on the days that remain.</summary>
+    [JsonIgnore]
+    public bool TakesPart => RepeatOf is null && State != RegistrationState.Cancelled;
+
+    [JsonIgnore]
+    public bool LeftAfterAttending => RepeatOf is null && State == RegistrationState.Cancelled && Days is { IsEmpty: false };
+
+    /// <summary>The first registration that seems to be the same person's. Only organisers learn of it, and it decides nothing.</summary>
+    public RegistrationId? DuplicateOf { get; init; }
+
+    public ParticipantChanges? Changed { get; init; }
 }

@@ -29,13 +29,12 @@ internal sealed record SeatAllocator(int MostPasses, DateTimeOffset? OfferUntil)
     {
         given = FillFreeSeats(given, who.Mode, who.Cause, who.Order);
         return given.Put(
-            who with { State = given.Seats.Deciding(who)!.HasRoomFor(who, MostPasses) ? RegistrationState.Registered : RegistrationState.Waitlisted });
+            who with { State = given.Seats.Of(who.Mode)!.HasRoomFor(who, MostPasses) ? RegistrationState.Registered : RegistrationState.Waitlisted });
     }
 
     /// <summary>Takes back seats while the pool is overbooked, from the last to arrive. They keep their position on the waiting list.</summary>
     public static SeatAllocation TakeBack(SeatAllocation given, AttendanceMode mode, SeatCause cause)
     {
-        given = TakeBackFromRepeats(given, mode, cause);
         if (given.Seats.Of(mode) is not { IsOverfull: true })
         {
             return given;
@@ -58,46 +57,14 @@ internal sealed record SeatAllocator(int MostPasses, DateTimeOffset? OfferUntil)
         return given;
     }
 
-    /// <summary>Concealed repeats lose the seats that newcomers in their place would lose.</summary>
-    private static SeatAllocation TakeBackFromRepeats(SeatAllocation given, AttendanceMode mode, SeatCause cause)
-    {
-        var pool = given.Seats.Apparent(mode);
-        foreach (var who in given.Seats.All.Values.Reverse().Where(it => it.Mode == mode && it is { IsApparent: true, HasSeats: true, IsActive: true }))
-        {
-            if (pool is not { IsOverfull: true })
-            {
-                break;
-            }
-
-            if (pool.TakesFromAll(who))
-            {
-                pool = pool.Leave(who.AsNewcomer());
-                given = who.IsConcealed ? given.Put(who with { State = RegistrationState.Waitlisted, OfferUntil = null, Cause = cause }) : given;
-            }
-        }
-
-        return given;
-    }
-
     private SeatAllocation FillFreeSeats(SeatAllocation given, AttendanceMode mode, SeatCause cause, long before = long.MaxValue)
     {
-        while (Next(given.Seats, mode, before) is { } order)
+        while (given.Seats.Of(mode)?.Next(MostPasses) is { } order && order < before)
         {
             var state = OfferUntil is null ? RegistrationState.Registered : RegistrationState.Offered;
             given = given.Put(given.Seats.All[order] with { State = state, OfferUntil = OfferUntil, Cause = cause });
         }
 
         return given;
-    }
-
-    /// <summary>A concealed repeat has its turn when a newcomer would. That uses up no seat, so the same one then goes to the next person.</summary>
-    private long? Next(Seats seats, AttendanceMode mode, long before)
-    {
-        if (seats.Apparent(mode)?.Next(MostPasses) is { } apparent && apparent < before && seats.All[apparent].IsConcealed)
-        {
-            return apparent;
-        }
-
-        return seats.Of(mode)?.Next(MostPasses) is { } order && order < before ? order : null;
     }
 }

@@ -56,18 +56,12 @@ internal sealed record Seats
 
     public Pool? Of(AttendanceMode mode) => mode == AttendanceMode.Physical ? Physical : Digital;
 
-    /// <summary>
-    /// The pool as outsiders see it: with concealed repeats as newcomers. It can be overbooked, because they keep nobody out. The cost depends on their number.
-    /// </summary>
-    public Pool? Apparent(AttendanceMode mode) => Of(mode) is { } pool
-        ? Repeats.Select(it => All[it]).Where(it => it.IsConcealed && it.Mode == mode).Aggregate(pool, (so, it) => so.Enter(it.AsNewcomer())) : null;
+    /// <summary>The position on the waiting list, starting at 1; null if the registration does not wait.</summary>
+    public int? PlaceOf(Registration who) => who.State == RegistrationState.Waitlisted ? Of(who.Mode)?.PlaceOf(who.Order) : null;
 
-    /// <summary>The pool that decides whether a registration gets seats.</summary>
-    public Pool? Deciding(Registration who) => who.IsConcealed ? Apparent(who.Mode) : Of(who.Mode);
-
-    /// <summary>The position on the waiting list as outsiders count it, starting at 1; null if the registration does not wait.</summary>
-    public int? PlaceOf(Registration who) => who.State == RegistrationState.Waitlisted && Apparent(who.Mode) is { } apparent
-        ? apparent.PlaceOf(who.Order) + apparent.GivenTwice(Of(who.Mode)!) : null;
+    /// <summary>The later sign-ups that are the same person's or seem to be, with or without seats.</summary>
+    public IEnumerable<Registration> LaterSignUps(RegistrationId first) =>
+        Repeats.Select(it => All[it]).Where(it => (it.RepeatOf ?? it.DuplicateOf) == first);
 
     /// <summary>The later registrations of the same person.</summary>
     public IEnumerable<Registration> RepeatsOf(RegistrationId first) => Repeats.Select(it => All[it]).Where(it => it.RepeatOf == first);
@@ -100,7 +94,7 @@ internal sealed record Seats
             All = (before is null || before.Order == now.Order ? All : All.Remove(before.Order)).SetItem(now.Order, now),
             Orders = Orders.SetItem(now.Id, now.Order),
             NextOrder = Math.Max(NextOrder, now.Order + 1),
-            Repeats = now.RepeatOf is null ? Repeats : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(now.Order),
+            Repeats = (now.RepeatOf ?? now.DuplicateOf) is null ? Repeats : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(now.Order),
             Ending = EndOf(now) is { } at ? without.Ending.Add((at, now.Order)) : without.Ending,
             Forgetting = now.ForgetAt is { } last ? without.Forgetting.Add((last, now.Order)) : without.Forgetting,
         };
@@ -115,7 +109,7 @@ internal sealed record Seats
             All = all,
             Orders = all.Values.ToImmutableDictionary(it => it.Id, it => it.Order),
             NextOrder = all.IsEmpty ? 1 : all.Keys.Last() + 1,
-            Repeats = [.. all.Values.Where(it => it.RepeatOf is not null).Select(it => it.Order)],
+            Repeats = [.. all.Values.Where(it => (it.RepeatOf ?? it.DuplicateOf) is not null).Select(it => it.Order)],
             Ending = [.. all.Values.Where(it => EndOf(it) is not null).Select(it => (EndOf(it)!.Value, it.Order))],
             Forgetting = [.. all.Values.Where(it => it.ForgetAt is not null).Select(it => (it.ForgetAt!.Value, it.Order))],
         };
@@ -128,8 +122,8 @@ internal sealed record Seats
 
     /// <summary>True if no pool changes. Such a registration keeps its position on the waiting list, and the number of times that it was skipped.</summary>
     private static bool IsWhereItWas(Registration? before, Registration now) =>
-        before is not null && (before.Mode, before.Order, before.State, before.Party, before.ShareOf) == (
-            now.Mode, now.Order, now.State, now.Party, now.ShareOf);
+        before is not null && (before.Mode, before.Order, before.State, before.Party, before.ShareOf, before.RepeatOf) == (
+            now.Mode, now.Order, now.State, now.Party, now.ShareOf, now.RepeatOf);
 
     /// <summary>Moves a registration between the pools, or within one.</summary>
     private Seats Seated(Registration? before, Registration now)

@@ -156,7 +156,7 @@ public class AgreeingOnWhatIsOn
             + $"has besides:\n{string.Join('\n', found.Except(expected))}");
     }
 
-    private sealed class MondayMorning(FreshDatabase database, DateOnly monday) : RunningGateway
+    internal sealed class MondayMorning(FreshDatabase database, DateOnly monday) : RunningGateway
     {
         public SetClock Clock { get; } = new(NorwegianDates.Midnight(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
 

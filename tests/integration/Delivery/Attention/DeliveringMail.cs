@@ -139,7 +139,9 @@ public class DeliveringMail
         Assert.True((await there.Reshape(new(by, "move", ""), null, moved, false, none)).Succeeded);
         Assert.True((await there.Reshape(new(by, "cancel", ""), null, cancelled, false, none)).Succeeded);
 
+        await Round(silo);
         post.Refused.Clear();
+        clock.Now += TimeSpan.FromMinutes(6);
         await Round(silo);
         Assert.Contains("Marit er syk", Assert.Single(post.Sent).Text, StringComparison.Ordinal);
         Assert.StartsWith("Avlyst", post.Sent.Single().Subject, StringComparison.Ordinal);

@@ -41,12 +41,12 @@ public class HoldingAndReporting
     public void says_how_many_were_there_and_corrects_it_also_once_it_is_reported()
     {
         var held = Opened.After(it => it.Hold(Editor(Sagatun), null, Ends, new(70, null)));
-        Assert.Equal((ActivityState.Held, 70), (held.State, PoolViews.Public(held)[0].Attended));
+        Assert.Equal((ActivityState.Held, 70), (held.State, PoolViews.Of(held)[0].Attended));
         Assert.Equal("so", Word(held.Hold(Editor(Sagatun), null, Ends, new(70, null))));
         Assert.Equal("so", Word(held.Hold(Editor(Sagatun), null, Ends)));
         Assert.Equal("registration.no_such_mode", Word(held.Hold(Editor(Sagatun), null, Ends, new(70, 5))));
         var corrected = held.After(it => it.Report(Editor(Kbt), null, Ends)).After(it => it.Hold(Editor(Sagatun), null, Ends, new(71, null)));
-        Assert.Equal((ActivityState.Reported, 71), (corrected.State, PoolViews.Public(corrected)[0].Attended));
+        Assert.Equal((ActivityState.Reported, 71), (corrected.State, PoolViews.Of(corrected)[0].Attended));
     }
 
     [Fact]

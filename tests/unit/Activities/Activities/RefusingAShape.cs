@@ -65,7 +65,7 @@ public class RefusingAShape
     {
         var moved = To(ActivityShape.Physical);
         Assert.Equal("shape.needs_date", Word(Opened.Reshape(moved.At(Noon))));
-        Assert.Equal("activity.no_time", Word(Opened.Reshape(moved with { Ends = new(Ends.AddDays(1), null) })));
+        Assert.Equal("activity.ends_before", Word(Opened.Reshape(moved with { Ends = new(Ends.AddDays(-1), null) })));
         Assert.Equal("activity.ends_before", Word(Opened.Reshape(moved.At(Starts, Starts))));
         Assert.Equal("time.skipped_hour", Word(Opened.Reshape(moved with { Starts = Local("2027-03-28T02:30") })));
         Assert.Equal("time.doubled_hour", Word(Opened.Reshape(moved with { Starts = Local("2026-10-25T02:30") })));

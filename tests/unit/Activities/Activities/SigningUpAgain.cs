@@ -13,53 +13,72 @@ public class SigningUpAgain
     private static readonly Activity again = open.Again(2);
 
     [Fact]
-    public void counts_in_public_and_keeps_nobody_out()
+    public void takes_the_last_seat_like_anybody()
     {
-        Assert.Equal((ActivityState.Full, 2), (again.State, PoolViews.Public(again)[0].Taken));
-        Assert.Equal((1, 1), (PoolViews.Exact(again)[0].Taken, PoolViews.Exact(again)[0].Repeated));
-        Assert.Equal(RegistrationState.Registered, again.Come(3).Of(3).State);
+        var full = again.Come(3).Again(4);
+
+        Assert.Equal(Those(3, 4), full.Line());
+        Assert.Equal(PoolViews.Of(open.Come([2, 3, 4])).ToArray(), PoolViews.Of(full).ToArray());
+    }
+
+    [Theory, InlineData(1, 2), InlineData(2, 1)]
+    public void frees_one_seat_with_either_link(int leaving, int staying)
+    {
+        var left = again.Come(3).After(it => it.Cancel(Id(leaving), true, Noon));
+
+        Assert.True(left.Of(staying).HoldsSeats);
+        Assert.Equal(RegistrationState.Offered, left.Of(3).State);
     }
 
     [Fact]
-    public void gives_the_same_public_numbers_after_somebody_got_the_last_seat()
+    public void is_a_follow_up_while_two_entries_go_on()
     {
-        var (repeated, other) = (again.Come([3, 4]), open.Come([2, 3, 4]));
-        Assert.Equal(PoolViews.Public(other).ToArray(), PoolViews.Public(repeated).ToArray());
-        Assert.Equal(other.Seats.PlaceOf(other.Of(4)), repeated.Seats.PlaceOf(repeated.Of(4)));
+        ParticipantFollowUp[] stored = [.. Those(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate))];
+        var two = again.Again(3).After(it => it.Cancel(Id(1), true, Noon));
+
+        Assert.Equal(Those(2, 3), two.OpenAmong(stored, Noon).Select(it => it.Id));
+        Assert.Empty(two.After(it => it.Cancel(Id(2), true, Noon)).OpenAmong(stored, Noon));
+        Assert.Empty(two.OpenAmong(stored, Ends));
     }
 
     [Fact]
-    public void is_offered_a_seat_in_its_turn_and_does_not_delay_the_next()
+    public void becomes_real_at_the_upgrade_in_the_order_of_sign_up()
     {
-        var freed = open.Come(2).Again(3).Come(4).After(it => it.Cancel(Id(2), true, Noon));
-        Assert.Equal((RegistrationState.Offered, RegistrationState.Offered), (freed.Of(3).State, freed.Of(4).State));
-        Assert.Equal((1, 1, 1), PoolViews.Public(freed).Select(it => (it.Taken, it.Offered, it.Waiting)).Single());
+        var stored = open.Concealed(2, party: 2).Concealed(3).Concealed(4).Concealed(5).After(it => it.Cancel(Id(5), true, Noon));
+        Assert.True(stored.NextDue <= Noon);
+
+        var decision = stored.Due(Noon);
+        var upgraded = stored.After(decision);
+
+        Assert.IsType<RepeatsConverted>(Assert.Single(decision.Events));
+        Assert.Equal(Those(1, 3), upgraded.Seats.All.Values.Where(it => it.HoldsSeats).Select(it => it.Id));
+        Assert.Equal(Those(2, 4), upgraded.Line());
+        Assert.Equal(2, upgraded.Seats.Physical!.Taken);
+        Assert.Equal(stored.Of(5), upgraded.Of(5));
+        Assert.Equal("so", Word(upgraded.Due(Noon)));
     }
 
     [Fact]
-    public void goes_on_without_a_seat_after_the_first_registration()
+    public void stays_at_the_upgrade_of_a_past_activity_until_that_gets_a_new_date()
     {
-        var left = again.After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal(again.Of(2), left.Of(2));
-        Assert.Equal(2, left.Come([3, 4]).Seats.Physical!.Taken);
-        Assert.Equal(RegistrationState.Cancelled, left.After(it => it.CancelWithRepeats(Id(1), Noon)).Of(2).State);
+        var upgraded = open.Concealed(2).After(it => it.Due(Ends));
+
+        Assert.False(upgraded.Of(2).HoldsSeats);
+        Assert.True(upgraded.NextDue > Ends);
+        Assert.True(upgraded.Reshaped(To(ActivityShape.Physical).At(Ends.AddDays(9)), Ends).Of(2).HoldsSeats);
     }
 
     [Fact]
     public void counts_nowhere_and_ends_with_the_first_if_organisers_made_it()
     {
         var known = open.Again(2, isKnown: true);
-        Assert.Equal(1, PoolViews.Public(known)[0].Taken);
+        Assert.Equal(1, PoolViews.Of(known)[0].Taken);
         Assert.Equal(RegistrationState.Cancelled, known.After(it => it.Cancel(Id(1), true, Noon)).Of(2).State);
     }
 
-    /// <summary>Whoever knows a name and an address must not be able to take somebody's seat.</summary>
-    [Fact]
-    public void cannot_end_the_first_registration() => Assert.Equal(RegistrationState.Registered, again.After(it => it.Cancel(Id(2), true, Noon)).Of(1).State);
-
     [Fact]
     public void is_remembered_in_snapshots() =>
-        Assert.Equal(again.Of(2), Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).RepeatsOf(Id(1))));
+        Assert.Equal(again.Of(2), Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).LaterSignUps(Id(1))));
 }
 
 internal static class Repeating
@@ -67,4 +86,8 @@ internal static class Repeating
     /// <summary>Number 1 signs up again, as another number.</summary>
     public static Activity Again(this Activity it, int number, bool isKnown = false) =>
         it.After(activity => activity.Register(Person(number), Id(number), Come(), [], Noon, new(Id(1), isKnown)));
+
+    /// <summary>The same as releases before 0.6.0 recorded it.</summary>
+    public static Activity Concealed(this Activity it, int number, int party = 1) =>
+        it.With(new Registered(Id(number), AttendanceMode.Physical, party, ShareOf: null, Waits: false, Id(1)) { IsConcealed = true });
 }

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Members;
 using NetworkBackend.Waiting;
@@ -20,7 +21,7 @@ public class WritingMail
     };
 
     private static (string Subject, string Text) Of(string type, RegistrationView? registration = null, ActivityView? activity = null) =>
-        SignUpMail.Of(type, activity ?? WritingMail.activity, registration ?? WritingMail.registration, "code", "https://network.example");
+        SignUpMail.Of(type, On(activity ?? WritingMail.activity, Noon), registration ?? WritingMail.registration, "code", "https://network.example");
 
     [Theory]
     [InlineData("registration.signed_up", "Avtale"), InlineData("activity.reshaped", "Endret: avtale"),
@@ -44,7 +45,8 @@ public class WritingMail
     [Fact]
     public void has_the_organisers_message_last()
     {
-        var text = SignUpMail.Of(SignUpMail.MessageWith("x"), activity, registration, "code", "https://network.example", "Ta med varme klær").Text;
+        var text = SignUpMail.Of(
+            ParticipantMail.MessageWith("x"), On(activity, Noon), registration, "code", "https://network.example", "Ta med varme klær").Text;
         Assert.True(text.IndexOf("Ta med varme klær", StringComparison.Ordinal) > text.IndexOf("Hamar", StringComparison.Ordinal));
     }
 
@@ -53,9 +55,9 @@ public class WritingMail
     public void says_on_the_day_before_who_meets_people_at_the_door()
     {
         var met = activity with { Welcome = "Anne fra Sagatun tar imot deg." };
-        var text = Of(SignUpMail.Tomorrow, activity: met).Text;
+        var text = Of(ParticipantMail.Tomorrow, activity: met).Text;
         Assert.True(text.IndexOf("Når du kommer: Anne", StringComparison.Ordinal) > text.IndexOf("Hamar", StringComparison.Ordinal));
-        Assert.DoesNotContain("Anne", Of(SignUpMail.Tomorrow, registration with { Mode = AttendanceMode.Digital }, met).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Anne", Of(ParticipantMail.Tomorrow, registration with { Mode = AttendanceMode.Digital }, met).Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Anne", Of("registration.seated", activity: met).Text, StringComparison.Ordinal);
     }
 
@@ -75,12 +77,13 @@ public class WritingMail
         InlineData("registration.seated", RegistrationState.Cancelled, 0, false), InlineData("registration.cancelled", RegistrationState.Cancelled, 0, true),
         InlineData("registration.signed_up", RegistrationState.Waitlisted, 0, true),
         InlineData("registration.signed_up", RegistrationState.Registered, 400, false)]
-    [InlineData("activity.tomorrow", RegistrationState.Registered, 0, true), InlineData("activity.tomorrow", RegistrationState.Waitlisted, 0, false),
+    [InlineData("activity.tomorrow", RegistrationState.Registered, 197, true), InlineData("activity.tomorrow", RegistrationState.Waitlisted, 197, false),
+        InlineData("activity.tomorrow", RegistrationState.Registered, 0, false),
         InlineData("activity.tomorrow", RegistrationState.Registered, 400, false), InlineData("activity.thanks", RegistrationState.Attended, 400, true),
         InlineData("activity.thanks", RegistrationState.Registered, 400, false), InlineData("activity.message x", RegistrationState.Registered, 400, true),
         InlineData("activity.message x", RegistrationState.Waitlisted, 0, false)]
     public void says_nothing_that_no_longer_holds(string type, RegistrationState state, int daysLater, bool isTrue) =>
-        Assert.Equal(isTrue, SignUpMail.IsTrue(type, activity, registration with { State = state }, Noon.AddDays(daysLater)));
+        Assert.Equal(isTrue, SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state }));
 
     [Theory]
     [InlineData("nb", "Les og signer høringssvaret: Ny lov"), InlineData("nn", "Les og signer høyringssvaret: Ny lov")]
@@ -119,9 +122,21 @@ public class WritingMail
     [InlineData("registration.offered", "A seat is free: appointment"), InlineData("activity.tomorrow", "Tomorrow: appointment")]
     public void is_as_discreet_in_english(string type, string what)
     {
-        var (subject, text) = SignUpMail.Of(type, activity, registration, "code", "https://network.example", language: "en");
+        var (subject, text) = SignUpMail.Of(type, On(activity, Noon), registration, "code", "https://network.example", language: "en");
         Assert.Equal($"{what} 15 September 2026 at 09:00", subject);
-        Assert.Contains("/code?sprak=en\n\nTime: 15 September 2026 at 09:00\nPlace: Hamar\nYour name", text, StringComparison.Ordinal);
+        Assert.Contains("/code?sprak=en\n\nTime: 15 September 2026 at 09:00\n", text, StringComparison.Ordinal);
+        Assert.Contains("\nPlace: Hamar\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("rus", text, StringComparison.OrdinalIgnoreCase);
     }
+
+    [Theory, InlineData(20, "I morgen"), InlineData(2, "I dag")]
+    public void names_the_day_on_which_a_reminder_is_sent(int hoursBefore, string word)
+    {
+        var schedule = On(activity, Starts.AddHours(-hoursBefore));
+
+        Assert.True(SignUpMail.IsTrue(ParticipantMail.Tomorrow, schedule, registration));
+        Assert.StartsWith(word, SignUpMail.Of(ParticipantMail.Tomorrow, schedule, registration, "code", "").Subject, StringComparison.Ordinal);
+    }
+
+    private static MailedSchedule On(ActivityView of, DateTimeOffset now) => new([.. ActivityOccurrences.Of(Surroundings.None.Placed(of), now)], now);
 }

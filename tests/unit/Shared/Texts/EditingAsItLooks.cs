@@ -77,9 +77,20 @@ public partial class EditingAsItLooks
             ["tittel"] = "Tur", ["tekst-nb"] = "Én.\r\n\r\n_To._", ["tekst-nb~html"] = JsonSerializer.Serialize(new object[] { "<p>Null.</p>", 1 }),
             ["tekst-nn"] = "Ein.", ["tekst-nn~html"] = "{",
         });
-        var applied = EditedTexts.Applied(form);
+        var applied = EditedTexts.Applied(form)!;
         Assert.Equal(["tittel", "tekst-nb", "tekst-nn"], applied.Keys);
         Assert.Equal(("Null.\n\n_To._", "Ein."), (applied["tekst-nb"].ToString(), applied["tekst-nn"].ToString()));
+    }
+
+    [Fact]
+    public void is_converted_only_for_editors_and_within_their_limits()
+    {
+        static IFormCollection? Sent(string name, string text, IEnumerable<object> parts) =>
+            EditedTexts.Applied(new FormCollection(new() { [name] = text, [$"{name}~html"] = JsonSerializer.Serialize(parts) }));
+
+        Assert.Equal("Kari", Sent("navn", "Kari", ["<p>Ola</p>"])!["navn"]);
+        Assert.Null(Sent("tekst", new string('a', EditedTexts.Limit), Enumerable.Repeat<object>(0, 5_000)));
+        Assert.Null(Sent("tekst", "", Enumerable.Repeat<object>("", 20_000)));
     }
 
     /// <summary>Firefox takes the line feed in a list for an item.</summary>

@@ -26,6 +26,11 @@ public partial class LookingForSomebody(RunningGateway gateway)
     public async Task shows_the_same_when_she_leaves(Leaving leaving) =>
         Assert.Equal(await Seen(gateway, "Per Annen", "900 00 000", "m-2", leaving), await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", leaving));
 
+    [Fact]
+    public async Task shows_the_same_at_the_last_seat() => Assert.Equal(
+        await Seen(gateway, "Per Annen", "900 00 000", "m-2", Leaving.SignsOff, seats: 2),
+        await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", Leaving.SignsOff, seats: 2));
+
     public enum Leaving
     {
         Stays,
@@ -35,10 +40,10 @@ public partial class LookingForSomebody(RunningGateway gateway)
     }
 
     /// <summary>Everything that the outsiders see, without ids and times.</summary>
-    private static async Task<string> Seen(RunningGateway on, string name, string phone, string number, Leaving leaving)
+    private static async Task<string> Seen(RunningGateway on, string name, string phone, string number, Leaving leaving, int seats = 12)
     {
         var partner = await on.Member();
-        var (editor, centre, there) = await RegisteringByName.Open(on, 12, new { id = partner, role = "co-organiser" });
+        var (editor, centre, there) = await RegisteringByName.Open(on, seats, new { id = partner, role = "co-organiser" });
         var (municipality, writer) = (await on.KeyFor(partner, "editor"), await on.KeyFor(centre, "editor", "registrations.write"));
         using var participant = await on.SignUp(there, name, phone, "Går på metadon");
         var hers = (await editor.Post($"{there}/registrations", new { mode = "physical", name, phone, externalId = number })).IsStatus(200).Text("id");

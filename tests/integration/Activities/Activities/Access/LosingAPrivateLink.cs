@@ -75,7 +75,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
         Assert.NotEqual(old, first);
         Assert.Equal(first, kari.Link());
-        Assert.DoesNotContain("/pamelding/", stranger.Address, StringComparison.Ordinal);
+        Assert.Contains("/mistet-lenken", stranger.Address, StringComparison.Ordinal);
     }
 
     [Theory]

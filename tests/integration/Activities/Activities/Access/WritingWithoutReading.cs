@@ -38,7 +38,7 @@ public class WritingWithoutReading(RunningGateway gateway)
     });
 
     [Fact]
-    public async Task gives_no_second_seat_and_leaves_the_organisers_list_working()
+    public async Task gives_a_seat_of_its_own_and_leaves_the_organisers_list_working()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
@@ -46,7 +46,7 @@ public class WritingWithoutReading(RunningGateway gateway)
 
         (await writer.Post($"{there}/registrations", eva)).IsStatus(201);
 
-        Assert.Equal(made, Assert.Single((await editor.Get($"{there}/registrations")).Items).GetProperty("id").GetString());
+        Assert.Equal(2, (await editor.Get($"{there}/registrations")).Items.Count());
         Assert.Equal(made, (await editor.Post($"{there}/registrations", eva)).IsStatus(200).Text("id"));
     }
 

@@ -1,0 +1,19 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.Agendas;
+using NetworkBackend.Members;
+
+namespace NetworkBackend.Api.Agendas;
+
+/// <summary>Whether something is in a centre's house. What is in a house follows that centre's address and closings.</summary>
+internal sealed record LocationRecord
+{
+    public required LocationKind Kind { get; init; }
+
+    /// <summary>With <c>house</c>: the centre. It need not be an organiser.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrganisationId? Centre { get; init; }
+
+    public static LocationRecord? From(Location? it) => it is null ? null : new() { Kind = it.Kind, Centre = it.Centre };
+
+    public Location ToLocation() => Kind == LocationKind.Elsewhere ? Location.Elsewhere : new(Kind, Centre);
+}

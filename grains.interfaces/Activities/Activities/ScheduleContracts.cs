@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Calendars;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>What differs for a participant after a change.</summary>
+[Flags]
+public enum ScheduleAspects
+{
+    None = 0,
+    Time = 1,
+    Place = 2,
+    Format = 4,
+
+    /// <summary>Whether a day is on, in doubt, postponed or cancelled.</summary>
+    State = 8,
+
+    /// <summary>Their seat, or what they must do to keep it.</summary>
+    Seat = 16,
+}
+
+/// <summary>What has changed for a participant since they signed up.</summary>
+/// <param name="Count">The number of changes.</param>
+/// <param name="Aspects">All that these have touched.</param>
+/// <param name="At">The time of the last one.</param>
+/// <param name="HasReason">True if the activity's reason is about the last one.</param>
+[GenerateSerializer, Immutable, Alias("participant-changes")]
+public sealed partial record ParticipantChanges(int Count, ScheduleAspects Aspects, DateTimeOffset At, bool HasReason);
+
+/// <summary>A participant whom a change touches.</summary>
+/// <param name="Id">The registration.</param>
+/// <param name="Aspects">What differs for them.</param>
+[GenerateSerializer, Immutable, Alias("affected-participant")]
+public sealed partial record AffectedParticipant(RegistrationId Id, ScheduleAspects Aspects);
+
+/// <summary>Why organisers should contact a participant.</summary>
+public enum FollowUpKind
+{
+    /// <summary>Something has changed, and no e-mail tells them.</summary>
+    Change,
+
+    /// <summary>Another registration seems to be the same person's.</summary>
+    Duplicate,
+
+    /// <summary>Before release 0.6.0, this was a repeated sign-up without a seat of its own.</summary>
+    Converted,
+}
+
+/// <summary>A participant whom organisers should contact.</summary>
+/// <param name="Id">The registration.</param>
+/// <param name="Kind">Why.</param>
+[GenerateSerializer, Immutable, Alias("participant-follow-up")]
+public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind Kind);
+
+/// <summary>Moves or drops one coming day of a course.</summary>
+/// <param name="Day">The day in Norway.</param>
+/// <param name="Starts">Its new start; null to drop it.</param>
+[GenerateSerializer, Immutable, Alias("day-move")]
+public sealed partial record DayMove(DateOnly Day, Moment? Starts);
+
+/// <summary>A day of a course as it was held, before the rest of the course changed.</summary>
+[GenerateSerializer, Immutable, Alias("held-day")]
+public sealed partial record HeldDay(DateTimeOffset Starts, ActivityFormat Format, string? Place, Location? Location);
+
+/// <summary>A date that was announced, and then left the schedule.</summary>
+/// <param name="Day">Its day in Norway.</param>
+/// <param name="Starts">Its start.</param>
+/// <param name="Ends">Its end.</param>
+/// <param name="Number">Its position among the dates of that day, from 0.</param>
+[GenerateSerializer, Immutable, Alias("dropped-date")]
+public sealed partial record DroppedDate(DateOnly Day, DateTimeOffset Starts, DateTimeOffset Ends, int Number = 0);
+
+/// <summary>What a course's current plan no longer says.</summary>
+[GenerateSerializer, Immutable, Alias("course-history")]
+public sealed partial record CourseHistory(ImmutableArray<HeldDay> Held, ImmutableArray<DroppedDate> Dropped);

@@ -1,0 +1,37 @@
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>What the dates of others depend on, of a centre's house or of an offering. It has no reasons or titles.</summary>
+/// <param name="Centre">The centre, or the offering's owner.</param>
+/// <param name="Times">The opening hours or the offering's times, with the days that differ.</param>
+/// <param name="Town">The centre's town.</param>
+/// <param name="Region">The centre's region.</param>
+/// <param name="Address">The centre's visiting address.</param>
+[GenerateSerializer, Immutable, Alias("watched-facts")]
+public sealed partial record WatchedFacts(
+    OrganisationId Centre, WeeklyTimes? Times, string? Town = null, string? Region = null, string? Address = null);
+
+/// <summary>A change to a centre's house or to an offering.</summary>
+/// <param name="Centre">The centre, or the offering's owner.</param>
+/// <param name="Offering">The offering; null if the house has changed.</param>
+/// <param name="Before">Null if the centre was closed down, or if no date of the offering differed.</param>
+/// <param name="After">The same after the change.</param>
+[GenerateSerializer, Immutable, Alias("watched-change")]
+public sealed partial record WatchedChange(OrganisationId Centre, OfferingId? Offering, WatchedFacts? Before, WatchedFacts? After);
+
+/// <summary>Passes changes of houses and offerings on to what takes place in them. There is one.</summary>
+[Alias("house-watch"), GrainKey('c', "house-watch")]
+public interface IHouseWatchGrain : IGrainWithStringKey
+{
+    /// <summary>Looks for changes now and every minute. Idempotent.</summary>
+    [Alias("start")] Task Start(CancellationToken cancellation);
+
+    /// <summary>Looks for changes in the background.</summary>
+    [Alias("look-now")] Task LookNow(CancellationToken cancellation);
+
+    /// <summary>Returns when all changes so far are passed on. Grains must not wait for this, because it calls them.</summary>
+    [Alias("catch-up")] Task CatchUp(CancellationToken cancellation);
+}

@@ -1,0 +1,43 @@
+using NetworkBackend.Activities.Seating;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Before release 0.6.0, a repeated sign-up was told of a seat that it did not hold. These become real.</summary>
+internal sealed partial record Activity
+{
+    public bool HasRepeatsToConvert { get; init; }
+
+    /// <summary>Seats them where there is room. The others wait, in the order of sign-up. Nobody else loses a seat.</summary>
+    private RepeatsConverted ConvertRepeats(DateTimeOffset now)
+    {
+        if (IsForgotten || (IsPast(now) && Halt != ActivityHalt.Postponed))
+        {
+            return new([], now);
+        }
+
+        var seats = Seats;
+        List<ConvertedRepeat> repeats = [];
+        foreach (var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsActive: true }))
+        {
+            var hasRoom = seats.Of(who.Mode)?.HasRoomFor(who, Rules.MostPasses) == true;
+            repeats.Add(new(who.Id, hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted));
+            seats = Converted(seats, repeats[^1], now);
+        }
+
+        return new([.. repeats], now);
+    }
+
+    private static Seats Converted(Seats seats, ConvertedRepeat repeat, DateTimeOffset at)
+    {
+        var who = seats.Find(repeat.Registration)!;
+        return seats.Put(who with
+        {
+            State = repeat.State,
+            RepeatOf = null,
+            IsConcealed = false,
+            DuplicateOf = who.RepeatOf,
+            OfferUntil = null,
+            Changed = who.State == repeat.State ? null : new(Count: 1, ScheduleAspects.Seat, at, HasReason: false),
+        });
+    }
+}

@@ -1,0 +1,182 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>An activity over several days lives until the last one. The days that remain can change, and the others stay.</summary>
+internal sealed partial record Activity
+{
+    public CourseHistory? History { get; init; }
+
+    private ImmutableArray<ActivityDay> Meetings => PlannedDays.Meetings(Times, Facts!.Programme);
+
+    /// <summary>The start of the next day that has not begun; null if none remains.</summary>
+    public DateTimeOffset? NextStart(DateTimeOffset now) =>
+        now < Times.Starts ? Times.Starts : PlannedDays.Starts(Facts!).FirstOrDefault(it => it > now);
+
+    /// <summary>True on a day without the course, while it goes on later. Nobody stands at the door then.</summary>
+    public bool IsBetweenDays(DateTimeOffset now) => NextStart(now) is not null && !Days.IsEmpty && !Days.Contains(Oslo.DayOf(now));
+
+    /// <summary>Somebody who has attended one day of a course is still expected on the others.</summary>
+    private bool IsExpected(Registration who, DateTimeOffset now) =>
+        who.IsActive || (who.State == RegistrationState.Attended && !Days.IsEmpty && !TookPlace(now));
+
+    /// <summary>The days that have begun, of a course under way. Days that passed while it was postponed were not held.</summary>
+    private ImmutableArray<ActivityDay> HeldDays(DateTimeOffset now)
+    {
+        if (Halt != ActivityHalt.None)
+        {
+            return [.. Meetings.SkipLast(1).Where(day => History?.Held.Any(it => it.Starts == day.Starts) == true)];
+        }
+
+        var isUnderWay = IsPublic && Meetings.Any(it => it.Starts > now);
+        return isUnderWay ? Meetings.RemoveAll(it => it.Starts > now) : [];
+    }
+
+    private Refusal? DropsHeldDay(ActivityFacts facts, DateTimeOffset now)
+    {
+        var days = PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => it.Day);
+        return HeldDays(now).Select(it => it.Day).Except(days).Any() ? ActivityRefusals.DayWasHeld : null;
+    }
+
+    private CourseHistory? HistoryAfter(PlannedTime times, ImmutableArray<ShownSession> programme, DateTimeOffset at)
+    {
+        if (!IsPublic)
+        {
+            return null;
+        }
+
+        var profile = Facts!.Profile;
+        var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
+        var held = HeldDays(at).Where(it => it.Ends <= at).Select(it => new HeldDay(it.Starts, Format, profile.Place, profile.Location));
+
+        // Feeds have shown only the next day. The first one has the activity's own id, which stays wherever it moves.
+        var shown = Meetings.Where(it => it.Ends > at).Take(1).Except(Meetings.Take(1));
+        var dropped = shown.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
+        CourseHistory history = new(
+            [.. (History?.Held ?? []).UnionBy(held, it => it.Starts)],
+            [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day))]);
+        return history.Held.IsEmpty && history.Dropped.IsEmpty ? null : history;
+    }
+
+    /// <summary>The times and the programme after a change.</summary>
+    private Outcome<ActivityFacts> Rescheduled(ShapeChange change, DateTimeOffset now, bool halts)
+    {
+        var isSame = change is { Starts: null, Ends: null, Days.IsEmpty: true };
+        if (halts)
+        {
+            return isSame ? Facts! : ActivityRefusals.DateOfNothing;
+        }
+
+        var (starts, notStarts) = change.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
+        var (ends, notEnds) = change.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        if ((notStarts ?? notEnds) is { } mistimed)
+        {
+            return mistimed;
+        }
+
+        if (starts <= now || (isSame && Phase == ActivityPhase.Open && NextStart(now) is null))
+        {
+            return ActivityRefusals.DateToCome;
+        }
+
+        var moved = (starts, change.Days.IsEmpty) switch
+        {
+            (null, true) => Facts!,
+            (null, false) => WithDaysMoved(change.Days, now),
+            ({ } next, true) => WithNextStart(next, now),
+            _ => ActivityRefusals.WrongDays,
+        };
+        return isSame || !moved.Succeeded ? moved : WithEnd(moved.Value, ends ?? moved.Value.Times.Ends);
+    }
+
+    private static Outcome<ActivityFacts> WithEnd(ActivityFacts facts, DateTimeOffset? ends)
+    {
+        var times = facts.Times with { Ends = ends };
+        var refusal = times.Starts is null || ends is null ? ActivityRefusals.NoTime
+            : ends <= times.Starts ? ActivityRefusals.EndsBefore
+            : ActivityDraft.Check(times, facts.Programme);
+        return refusal is null ? facts with { Times = times } : refusal;
+    }
+
+    /// <summary>Moves all that has not been held.</summary>
+    private Outcome<ActivityFacts> WithNextStart(DateTimeOffset starts, DateTimeOffset now)
+    {
+        var held = HeldDays(now);
+        if (held.IsEmpty)
+        {
+            PlannedTime times = new(starts, EndFrom(starts), Period: null);
+            return Facts! with { Times = times, Programme = Programme(times) };
+        }
+
+        var remaining = Meetings.RemoveRange(held);
+        var moves = remaining.Select(it => new DayMove(it.Day, new(Oslo.Moved(it.Starts, remaining[0].Starts, starts), null)));
+        return WithDaysMoved([.. moves], now);
+    }
+
+    private Outcome<ActivityFacts> WithDaysMoved(ImmutableArray<DayMove> moves, DateTimeOffset now)
+    {
+        var meetings = Meetings;
+        var named = moves.Select(it => it.Day).ToArray();
+        if (meetings.Length < 2 || meetings.Count(it => named.Contains(it.Day)) != moves.Length)
+        {
+            return ActivityRefusals.WrongDays;
+        }
+
+        if (HeldDays(now).Any(it => named.Contains(it.Day)))
+        {
+            return ActivityRefusals.DayWasHeld;
+        }
+
+        List<ShownSession> sessions = [];
+        foreach (var day in meetings)
+        {
+            var move = moves.FirstOrDefault(it => it.Day == day.Day);
+            var (starts, refusal) = move?.Starts is { } moment ? Oslo.InstantOf(moment) : (null, null);
+            if (refusal is not null || starts <= now)
+            {
+                return refusal ?? ActivityRefusals.DateToCome;
+            }
+
+            sessions.AddRange(move is { Starts: null } ? [] : SessionsOf(day, starts));
+        }
+
+        if (sessions.Count == 0)
+        {
+            return ActivityRefusals.WrongDays;
+        }
+
+        var facts = WithSessions([.. sessions.OrderBy(it => it.Starts)]);
+        var left = meetings.Length - moves.Count(it => it.Starts is null);
+        return PlannedDays.Meetings(facts.Times, facts.Programme).Length == left ? facts : ActivityRefusals.WrongDays;
+    }
+
+    private IEnumerable<ShownSession> SessionsOf(ActivityDay day, DateTimeOffset? movedTo)
+    {
+        var first = Times.Starts!.Value;
+        var sessions = Facts!.Programme.Where(it => PlannedDays.Of(it.Starts, first) == PlannedDays.Of(day.Starts, first));
+        return movedTo is { } to
+            ? sessions.Select(it => it with { Starts = Oslo.Moved(it.Starts, day.Starts, to), Ends = Oslo.Moved(it.Ends, day.Starts, to) })
+            : sessions;
+    }
+
+    /// <summary>The start and the end follow the first and the last session, if those have changed.</summary>
+    private ActivityFacts WithSessions(ImmutableArray<ShownSession> sessions)
+    {
+        var first = sessions[0].Starts;
+        var last = sessions.Max(it => it.Ends);
+        var starts = first == Meetings[0].Starts ? Times.Starts : first;
+        var ends = last == Meetings[^1].Ends ? Times.Ends : last;
+        return Facts! with { Times = new(starts, ends, Period: null), Programme = sessions };
+    }
+
+    private SeatAllocation WithOffersUntilNextDay(SeatAllocation given, DateTimeOffset now)
+    {
+        var next = NextStart(now);
+        var late = given.Seats.All.Values.Where(it => it.State == RegistrationState.Offered && it.OfferUntil > next);
+        return late.Aggregate(given, (so, who) => so.Put(who with { OfferUntil = next, Cause = SeatCause.Reshaped }));
+    }
+}

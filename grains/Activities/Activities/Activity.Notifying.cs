@@ -1,0 +1,135 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>One comparison decides who is told of a change: the coming days before it, and after it.</summary>
+internal sealed partial record Activity
+{
+    /// <summary>Adds to an organiser's decision whom it tells.</summary>
+    public Decision<ActivityEvent> WithNotices(
+        Decision<ActivityEvent> decision, Caller by, Surroundings surroundings, DateTimeOffset now, bool isPlaceCorrection = false)
+    {
+        if (!IsPublic || Phase >= ActivityPhase.Held || decision.Events.IsDefaultOrEmpty)
+        {
+            return decision;
+        }
+
+        var events = decision.Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it).ToList();
+        var before = PlacedIn(surroundings);
+        var after = With(events);
+        if (before.Place.House is { } house && after.Facts!.Profile == Facts!.Profile && !after.Organisers.Contains(house))
+        {
+            // Addresses are matched only with those of organisers, so the house is stored when its centre leaves.
+            events.AddRange(after.MoveTo(house, Facts.Profile.Place, now));
+        }
+
+        var aspects = ScheduleComparison.Of(before, With(events).PlacedIn(surroundings), now, isPlaceCorrection);
+        return decision with { Events = [.. events, .. Notices(events, aspects, by.Organisation, now)] };
+    }
+
+    /// <summary>Follows a change to a house or an offering.</summary>
+    public Decision<ActivityEvent> Follow(WatchedChange change, Surroundings current, DateTimeOffset now)
+    {
+        if (Phase is ActivityPhase.Unknown or >= ActivityPhase.Held)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var earlier = current.With(change, change.Before);
+        var later = current.With(change, change.After);
+        var before = PlacedIn(earlier);
+        List<ActivityEvent> events = [];
+        if (before.HasAddressOf(earlier.House(change.Centre)) && !before.HasAddressOf(later.House(change.Centre)))
+        {
+            var place = Facts!.Profile.Place!;
+            var moved = change.After?.Address is { } address ? Premises.WithAddress(place, change.Before!.Address!, address) : place;
+            events.AddRange(MoveTo(change.Centre, moved, now));
+        }
+
+        var aspects = ScheduleComparison.Of(before, With(events).PlacedIn(later), now);
+        return events.Concat(IsPublic ? Notices(events, aspects, change.Centre, now) : []).ToImmutableArray();
+    }
+
+    /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
+    public ImmutableArray<ParticipantFollowUp> OpenAmong(IEnumerable<ParticipantFollowUp> stored, DateTimeOffset now)
+    {
+        var isOver = Phase >= ActivityPhase.Held || (IsPast(now) && Halt != ActivityHalt.Postponed);
+        return
+        [
+            .. from followUp in stored
+               let who = Seats.Find(followUp.Id)
+               where who is { TakesPart: true }
+
+               // A postponed activity can be cancelled after its date, while people wait for a new one.
+               let isLateNews = followUp.Kind == FollowUpKind.Change && who.Changed?.At > Times.Ends
+               where !isOver || isLateNews
+               orderby who.Order
+               group followUp by (followUp.Kind, Person: who.DuplicateOf ?? who.Id) into same
+               where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHalt.Cancelled)
+               from followUp in same
+               select followUp,
+        ];
+    }
+
+    public Decision<ActivityEvent> CompleteFollowUp(Caller by, ParticipantFollowUp followUp, int changesSeen) =>
+        (ForOrganisers(by), Seats.Find(followUp.Id)) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, null) => ActivityRefusals.NoRegistration,
+            (_, { } who) when followUp.Kind == FollowUpKind.Change && who.Changed?.Count != changesSeen => Decision.AlreadySo,
+            _ => new ParticipantContacted(followUp.Id, followUp.Kind),
+        };
+
+    private PlacedActivity PlacedIn(Surroundings surroundings) =>
+        surroundings.Placed(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
+
+    private ActivityEvent[] MoveTo(OrganisationId house, string? place, DateTimeOffset now)
+    {
+        var profile = Facts!.Profile with { Location = Location.At(house), Place = place };
+        return profile == Facts.Profile ? [] : [new ActivityChanged(Facts with { Profile = profile }, Rules, now)];
+    }
+
+    private List<ActivityEvent> Notices(List<ActivityEvent> events, ScheduleAspects aspects, OrganisationId? author, DateTimeOffset now)
+    {
+        var after = With(events);
+        var isReshaped = events.Any(it => it is ActivityReshaped);
+        List<ActivityEvent> notices = [];
+        if (aspects != ScheduleAspects.None && !isReshaped)
+        {
+            notices.Add(new ScheduleChanged(
+                [.. after.Organisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now));
+        }
+
+        notices.AddRange(
+            from who in after.Seats.All.Values
+            where who.TakesPart
+            group who.Id by AspectsFor(who, aspects) into same
+            where same.Key != ScheduleAspects.None
+            from some in same.Chunk(MostInOneEvent)
+            select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now));
+        return notices;
+    }
+
+    /// <summary>The place means nothing to somebody who is online. Seats that change for other causes have notices of their own.</summary>
+    private ScheduleAspects AspectsFor(Registration after, ScheduleAspects aspects)
+    {
+        var before = Seats.Find(after.Id)!;
+        var own = after.Mode == AttendanceMode.Digital ? aspects & ~ScheduleAspects.Place : aspects;
+        var isOnlyAsked = own == ScheduleAspects.None && before.ChooseUntil != after.ChooseUntil;
+        var hasOtherSeat = after.Cause == SeatCause.Reshaped && (before.State != after.State || isOnlyAsked);
+        return hasOtherSeat ? own | ScheduleAspects.Seat : own;
+    }
+
+    private static Seats Notified(Seats seats, RegistrationId id, ParticipantsNotified notice)
+    {
+        var who = seats.Find(id)!;
+        var count = (who.Changed?.Count ?? 0) + 1;
+        var aspects = (who.Changed?.Aspects ?? ScheduleAspects.None) | notice.Aspects;
+        return seats.Put(who with { Changed = new(count, aspects, notice.At, notice.HasReason) });
+    }
+}

@@ -1,0 +1,79 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Who hears of a change, and whom organisers have to contact themselves.</summary>
+internal sealed partial class ActivityGrain
+{
+    public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(Caller by, ActivityChange change, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        var surroundings = await CurrentSurroundings(cancellation);
+        var activity = Journal.Durable.State;
+        var edit = activity.Change(by, basedOn: null, change, ActivityContext.Nothing with { Surroundings = surroundings }, Clock.Now());
+        return AffectedIn(activity.WithNotices(edit, by, surroundings, Clock.Now(), change.IsPlaceCorrection).Events);
+    }
+
+    public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
+    {
+        var surroundings = await CurrentSurroundings(cancellation);
+        var outcome = await Record(command, it => it.Follow(change, surroundings, Clock.Now()), AppendExtras.Silent, cancellation);
+        await DispatchSoon(outcome, cancellation);
+    }
+
+    public async Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        if (!ReadsParticipants(by))
+        {
+            return [];
+        }
+
+        var stored = await followUps.Of(Id, hasMail, cancellation);
+        var hidden = await BeforeJoining(by, cancellation);
+        return Journal.Durable.State.OpenAmong(stored.Where(it => !hidden.Contains(it.Id)), Clock.Now());
+    }
+
+    public async Task<Refusal?> CompleteFollowUp(Command command, ParticipantFollowUp followUp, int changesSeen, CancellationToken cancellation)
+    {
+        var (_, _, refusal) = await LookForDetails(command.By, followUp.Id, cancellation);
+        return refusal
+            ?? (await Record(command, it => it.CompleteFollowUp(command.By, followUp, changesSeen), AppendExtras.None, cancellation)).Refusal;
+    }
+
+    public async Task ResendLink(string email, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        var found = await registrants.ReachedBy(Id, new(Name: null, email, Phone: null, Note: null, ExternalId: null), cancellation);
+        foreach (var who in found.Where(it => Journal.Durable.State.Seats.Find(it.Registration) is { GetsNotices: true }))
+        {
+            await store.TryWrite(ParticipantMail.Resend(who.Registration, Clock.Now()), Clock.Now(), cancellation);
+        }
+
+        SendMailSoon();
+    }
+
+    private static ImmutableArray<AffectedParticipant> AffectedIn(ImmutableArray<ActivityEvent> events) =>
+        [.. events.OfType<ParticipantsNotified>().SelectMany(it => it.Registrations, (notice, id) => new AffectedParticipant(id, notice.Aspects))];
+
+    private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) => (await agenda.Current(cancellation)).Surroundings;
+
+    /// <summary>Refuses a newly named house that does not exist.</summary>
+    private async Task<Refusal?> MissingHouse(Location? location, CancellationToken cancellation)
+    {
+        if (location is not { Kind: LocationKind.House } || location == Journal.Durable.State.Facts?.Profile.Location)
+        {
+            return null;
+        }
+
+        var surroundings = await CurrentSurroundings(cancellation);
+        return location.Centre is { } centre && surroundings.House(centre) is not null ? null : ActivityRefusals.NoSuchHouse;
+    }
+
+    /// <summary>If this call is lost, the mailer's next round sends it.</summary>
+    private void SendMailSoon() => GrainFactory.Mailer.LookNow(CancellationToken.None).Ignore();
+}

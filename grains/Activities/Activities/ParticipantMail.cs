@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>
+/// The types of e-mail to participants, and the statements that queue one in the transaction of its reason.
+/// The queue holds no text: a message is written when it is sent.
+/// </summary>
+internal static class ParticipantMail
+{
+    /// <summary>The first message, which confirms the registration.</summary>
+    public const string SignedUp = "registration.signed_up";
+
+    /// <summary>A link that replaces the earlier ones.</summary>
+    public const string NewLink = "registration.new_link";
+
+    /// <summary>The same link again, on request.</summary>
+    public const string LostLink = "registration.lost_link";
+
+    /// <summary>The reminder before each day.</summary>
+    public const string Tomorrow = "activity.tomorrow";
+
+    /// <summary>The message to those who attended.</summary>
+    public const string Thanks = "activity.thanks";
+
+    /// <summary>Something differs for the participant.</summary>
+    public const string Reshaped = "activity.reshaped";
+
+    private const string Message = "activity.message ";
+    private const int AtOnce = 100;
+
+    /// <summary>The type of an organisers' message: each text has its own, so that a later one does not replace it.</summary>
+    public static string MessageWith(string hash) => $"{Message}{hash}";
+
+    /// <summary>The hash of the text of an organisers' message; null for all other types.</summary>
+    public static string? TextOf(string type) => type.StartsWith(Message, StringComparison.Ordinal) ? type[Message.Length..] : null;
+
+    /// <summary>Queues a message, in place of an unsent one of the same type.</summary>
+    public static Statement Add(RegistrationId recipient, string type, DateTimeOffset now) => Statement.Of($"""
+        INSERT INTO mail (recipient, type, at, attempts, next) VALUES ({recipient.Value}, {type}, {now}, 0, {now})
+        ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
+        """);
+
+    /// <summary>Queues a message to those of several participants who have an e-mail address.</summary>
+    public static ImmutableArray<Statement> Tell(IEnumerable<RegistrationId> recipients, string type, DateTimeOffset now) =>
+    [
+        .. recipients.Chunk(AtOnce).Select(some => Statements.In(
+            """
+            INSERT INTO mail (recipient, type, at, attempts, next) SELECT r.registration, @p0, @p1, 0, @p1 FROM registrant r
+            WHERE r.email IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.type = @p0) AND r.registration IN
+            """, some.Select(it => it.Value), type, now)),
+    ];
+
+    /// <summary>Queues the link again. The first statement fails if that was done in the last 24 hours.</summary>
+    public static ImmutableArray<Statement> Resend(RegistrationId recipient, DateTimeOffset now) =>
+    [
+        Statement.Of(
+            $"""
+            UPDATE registrant SET link_resent = {now}
+            WHERE registration = {recipient.Value} AND (link_resent IS NULL OR link_resent <= {now.AddDays(-1)})
+            """,
+            "mail.resent"),
+        Add(recipient, LostLink, now),
+    ];
+
+    /// <summary>Removes all messages to a participant.</summary>
+    public static Statement Forget(RegistrationId recipient) => Statement.Of($"DELETE FROM mail WHERE recipient = {recipient.Value}");
+}

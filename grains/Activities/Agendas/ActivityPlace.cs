@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Members;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Where an activity is. Pure.</summary>
+/// <param name="Shown">What people are told.</param>
+/// <param name="Host">The centre whose closings apply.</param>
+/// <param name="OnMap">The town in which people find it.</param>
+internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? OnMap)
+{
+    /// <param name="format">The format.</param>
+    /// <param name="line">The place as staff wrote it.</param>
+    /// <param name="location">Whether that is in a house; null if nobody has said.</param>
+    /// <param name="organisers">The organisers, the owner first.</param>
+    /// <param name="houses">Finds a centre.</param>
+    public static ActivityPlace Of(
+        ActivityFormat format, string? line, Location? location, ImmutableArray<OrganisationId> organisers, Func<OrganisationId, House?> houses)
+    {
+        OccurrencePlace written = new(Town: null, line, Address: null, IsOnline: format != ActivityFormat.Physical);
+        var owner = houses(organisers[0]);
+        return (format, location, line) switch
+        {
+            (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, Host: null, OnMap: null),
+            (_, { Centre: { } centre }, _) => InHouse(written, centre, houses(centre)),
+            (_, null, null) when owner is not null => InHouse(written, owner.Id, owner),
+            (_, null, not null) => Guessed(Elsewhere(written, owner), owner, organisers.Select(houses).OfType<House>()),
+            _ => Elsewhere(written, owner),
+        };
+    }
+
+    private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, House? house)
+    {
+        var hasAddress = house is not null && Premises.HasAddress(house, written.Venue);
+        var shown = written with { Town = house?.Place?.Name, Address = hasAddress ? null : house?.Address, IsNamed = hasAddress, House = centre };
+        return new(shown, house, house?.Place);
+    }
+
+    /// <summary>A street without a town is in the owner's town. A place that is not recognised is on no map.</summary>
+    private static ActivityPlace Elsewhere(OccurrencePlace written, House? owner)
+    {
+        var named = written.Venue is null ? null : Premises.Locate(owner, null, written.Venue);
+        var hasStreet = written.Venue is not null && Premises.HasStreet(written.Venue);
+        var onMap = hasStreet ? named ?? owner?.Place : named;
+        return new(written with { Town = onMap?.Name, IsNamed = hasStreet || named is not null }, Host: null, onMap);
+    }
+
+    /// <summary>A guess may warn of a closed door. Only a matching street address leads people to the house.</summary>
+    private static ActivityPlace Guessed(ActivityPlace place, House? owner, IEnumerable<House> organisers)
+    {
+        var line = place.Shown.Venue!;
+        var host = place.Shown.IsNamed ? organisers.FirstOrDefault(it => Premises.Contain(it, line, place.OnMap)) : owner;
+        return place with { Host = host, Shown = place.Shown with { House = Premises.HasStreet(line) ? host?.Id : null } };
+    }
+}

@@ -1,0 +1,163 @@
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Callers;
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>
+/// Compares houses and offerings with what it last passed on. That is stored with all other data, so a restore is no change.
+/// Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.
+/// </summary>
+[GrainType("house-watch"), Reentrant]
+internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clock, ILogger<HouseWatchGrain> log)
+    : PollingGrain(clock), IHouseWatchGrain
+{
+    private const int AtOnce = 500;
+
+    private static readonly string[] resources = [WatchedRows.Centre, WatchedRows.Offering];
+
+    private Task _passing = Task.CompletedTask;
+    private bool _isAsked;
+
+    /// <summary>All changes up to this position are passed on; null before this activation has compared everything.</summary>
+    private long? _position;
+
+    protected override TimeSpan? Rest => null;
+
+    public Task LookNow(CancellationToken cancellation)
+    {
+        _isAsked = true;
+        PollSoon();
+        return Task.CompletedTask;
+    }
+
+    public Task CatchUp(CancellationToken cancellation) => Poll(cancellation);
+
+    protected override async Task Poll(CancellationToken cancellation)
+    {
+        _isAsked = true;
+        while (_isAsked || !_passing.IsCompleted)
+        {
+            if (_passing.IsCompleted)
+            {
+                _isAsked = false;
+                _passing = Pass(CancellationToken.None);
+            }
+
+            await _passing;
+        }
+    }
+
+    private static WatchedFacts? Read(string json) => json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
+
+    private async Task Pass(CancellationToken cancellation)
+    {
+        try
+        {
+            var position = await rows.LastPosition(cancellation);
+            if (_position is null)
+            {
+                await StoreBaseline(cancellation);
+            }
+
+            var isComplete = true;
+            foreach (var resource in position == _position ? [] : resources)
+            {
+                var ids = _position is { } last ? (await rows.Changed(resource, last, cancellation)).ToArray() : null;
+                isComplete &= ids is [] || await Compare(resource, ids?.Length > AtOnce ? null : ids, cancellation);
+            }
+
+            _position = isComplete ? position : _position;
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            NotPassedOn(e.GetType().Name);
+        }
+    }
+
+    /// <summary>What there is at the upgrade is no change.</summary>
+    private async Task StoreBaseline(CancellationToken cancellation)
+    {
+        if (!(await rows.Stored(WatchedRows.Centre, ids: null, cancellation)).IsEmpty)
+        {
+            return;
+        }
+
+        List<WatchedRow> all = [];
+        foreach (var resource in resources)
+        {
+            var current = await rows.Current(resource, ids: null, cancellation);
+            all.AddRange(current.Select(it => new WatchedRow(resource, it.Key, Facts: it.Value)));
+        }
+
+        if (all.Count > 0)
+        {
+            await rows.Save(all, cancellation);
+        }
+    }
+
+    /// <summary>Returns false if a change is left for the next pass. It holds up no other.</summary>
+    private async Task<bool> Compare(string resource, string[]? ids, CancellationToken cancellation)
+    {
+        var stored = (await rows.Stored(resource, ids, cancellation)).ToDictionary(it => it.Id);
+        var current = await rows.Current(resource, ids, cancellation);
+        var isComplete = true;
+        foreach (var id in stored.Keys.Union(current.Keys))
+        {
+            try
+            {
+                // An interrupted change is completed first: some have heard of it, also if it was taken back since.
+                var row = stored.GetValueOrDefault(id) ?? new(resource, id);
+                row = await PassOn(row, row.Pending ?? row.Facts, cancellation);
+                await PassOn(row, current.GetValueOrDefault(id, ""), cancellation);
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                NotPassedOn(e.GetType().Name);
+                isComplete = false;
+            }
+        }
+
+        return isComplete;
+    }
+
+    private async Task<WatchedRow> PassOn(WatchedRow row, string facts, CancellationToken cancellation)
+    {
+        if (facts == row.Facts)
+        {
+            return row;
+        }
+
+        var before = Read(row.Facts);
+        var after = Read(facts);
+        OfferingId? offering = row.Resource == WatchedRows.Offering ? new(row.Id) : null;
+        WatchedChange change = new((after ?? before)!.Centre, offering, before, after);
+        var activities = await rows.Activities(change, cancellation);
+        var offerings = await rows.Offerings(change, cancellation);
+        if (activities.Length + offerings.Length > 0)
+        {
+            await rows.Save([row with { Pending = facts }], cancellation);
+        }
+
+        Command For(string follower) => new(Caller.System, $"{follower}:follow:{row.Id}@{row.Version}", "");
+        foreach (var id in offerings)
+        {
+            await GrainFactory.Offering(id).Follow(For(id.Value), change, cancellation);
+        }
+
+        foreach (var id in activities)
+        {
+            await GrainFactory.Activity(id).Follow(For(id.Value), change, cancellation);
+        }
+
+        WatchedRow passedOn = new(row.Resource, row.Id, row.Version + 1, facts);
+        await rows.Save([passedOn], cancellation);
+        return passedOn;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A change to a house or an offering was not passed on ({Cause}); it is tried again")]
+    private partial void NotPassedOn(string cause);
+}

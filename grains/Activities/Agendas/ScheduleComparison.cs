@@ -1,0 +1,62 @@
+using NetworkBackend.Activities;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Says what differs in an activity's coming occurrences. Both sides have the same moment, so the clock changes nothing.</summary>
+internal static class ScheduleComparison
+{
+    public static ScheduleAspects Of(PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection = false)
+    {
+        var earlier = Coming(before, now);
+        var later = Coming(after, now);
+
+        // People wait for news of a postponed activity, also after its date has passed.
+        var aspects = HaltOf(before) == HaltOf(after) ? ScheduleAspects.None : ScheduleAspects.State;
+        if (HaltOf(after) is not null || earlier.Length + later.Length == 0)
+        {
+            return aspects;
+        }
+
+        if (!earlier.Select(it => (it.Starts, it.Ends)).SequenceEqual(later.Select(it => (it.Starts, it.Ends))))
+        {
+            aspects |= ScheduleAspects.Time;
+        }
+
+        if (!DaysInDoubt(earlier).SequenceEqual(DaysInDoubt(later)))
+        {
+            aspects |= ScheduleAspects.State;
+        }
+
+        if (before.View.Format != after.View.Format)
+        {
+            aspects |= ScheduleAspects.Format;
+        }
+
+        var hasOtherVenue = !isPlaceCorrection && before.Place.Venue != after.Place.Venue;
+        return hasOtherVenue || HasOtherHouse(before, after) ? aspects | ScheduleAspects.Place : aspects;
+    }
+
+    private static Occurrence[] Coming(PlacedActivity activity, DateTimeOffset now) =>
+        [.. ActivityOccurrences.Of(activity, now).Where(it => it.Ends > now)];
+
+    private static IEnumerable<DateOnly> DaysInDoubt(Occurrence[] days) =>
+        days.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day);
+
+    private static ActivityState? HaltOf(PlacedActivity activity) =>
+        activity.View.State is ActivityState.Cancelled or ActivityState.Postponed ? activity.View.State : null;
+
+    /// <summary>It moves nobody that staff say where an unclear place is, or that a centre spells its address anew.</summary>
+    private static bool HasOtherHouse(PlacedActivity before, PlacedActivity after)
+    {
+        if (before.Place.House != after.Place.House)
+        {
+            return IsKnown(before) && IsKnown(after);
+        }
+
+        return before is { Place.House: not null, Host: { Address: { } address } earlier }
+            && after.Host is { Address: not null } later
+            && !Premises.HasAddress(later, address, earlier.Place);
+
+        static bool IsKnown(PlacedActivity it) => it.Place.House is not null || it.View.Profile.Location is not null;
+    }
+}

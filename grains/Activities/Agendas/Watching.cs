@@ -1,0 +1,36 @@
+using NetworkBackend.Centres;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Reduces houses and offerings to what the dates of others depend on, and back. Pure.</summary>
+internal static class Watching
+{
+    public static WatchedFacts FactsOf(House house) =>
+        new(house.Id, IfDaysDiffer(house.Hours?.Week), house.Profile.Place, house.Profile.Region, house.Address);
+
+    public static WatchedFacts? FactsOf(OfferingView offering) =>
+        IfDaysDiffer(offering.Facts.Times) is { } times ? new(offering.Owner, times) : null;
+
+    public static House AsHouse(this WatchedFacts facts)
+    {
+        var contact = CentreContact.None with { Address = facts.Address };
+        CentreProfile profile = new(CentreKind.Local, Name: "", null, facts.Town, facts.Region, Site: null, [], [], Board: null, contact);
+        return new(facts.Centre, profile, facts.Times is { } week ? new(week, Visits.WalkIn) : null);
+    }
+
+    public static OfferingView AsOffering(this WatchedFacts facts, OfferingId id)
+    {
+        OfferingPlace nowhere = new(Town: null, Venue: null, Address: null, Facilities: []);
+        OfferingFacts bare = new(
+            Kind: default, Texts: [], Topics: [], ForWhom: [], Languages: [], Price: null, facts.Times!, Access: default, nowhere, FirstTime: null);
+        return new(id, Version: 0, facts.Centre, OfferingState.Published, bare, Changed: default, Years: [], Counts: []);
+    }
+
+    /// <summary>Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.</summary>
+    private static WeeklyTimes? IfDaysDiffer(WeeklyTimes? times) => times is { Exceptions.IsEmpty: false }
+        ? times with { Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })] }
+        : null;
+}

@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>What the agenda says of an activity at the moment when an e-mail is sent.</summary>
+/// <param name="Days">All its occurrences, at least one.</param>
+/// <param name="Now">That moment.</param>
+internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeOffset Now)
+{
+    public ActivityView Activity => Days[0].Activity!;
+
+    /// <summary>The next day that has not begun, or else the last one.</summary>
+    public Occurrence Next => Days.FirstOrDefault(it => it.Starts > Now) ?? Days[^1];
+
+    /// <summary>0 if the next day is today, and 1 if it is tomorrow.</summary>
+    public int DaysAhead => Next.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
+
+    /// <summary>The end of the next day, the days after it, and which of them are in doubt.</summary>
+    public IEnumerable<string> Lines(Phrases say)
+    {
+        yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.Time(Next.Ends, say)}";
+        foreach (var day in Days.Where(it => it.Starts > Next.Starts))
+        {
+            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.Time(day.Starts, say)}";
+        }
+
+        foreach (var day in Days.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
+        {
+            var ring = say["Ring før du kommer", "Ring før du kjem", "Ring before you come on"];
+            yield return $"{ring} {MailDates.Day(day.Starts, say)}. {Why(day.Cause, say)} {day.Reason}".TrimEnd();
+        }
+    }
+
+    private static string Why(OccurrenceCause? cause, Phrases say) => cause switch
+    {
+        OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],
+        OccurrenceCause.ShorterHours =>
+            say["Huset har andre åpningstider.", "Huset har andre opningstider.", "The building has different opening hours."],
+        _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
+    };
+}

@@ -1,0 +1,106 @@
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities;
+
+[Collection("site")]
+public class ChangingThePlace(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Fact]
+    public async Task shows_staff_whom_it_touches_and_then_tells_each_of_them()
+    {
+        var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var page = $"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}";
+        var hers = gateway.Mailbox("kari");
+        using var kari = await gateway.SignUp(there, "Kari", hers);
+        using var ola = await gateway.SignUp(there, "Ola", "912 34 567");
+        using var organiser = await Visitor.For(gateway, centre);
+        await gateway.Mail(hers);
+
+        await organiser.Open(page);
+        await organiser.Press("Lagre", ("sted", "Storgata 1, Hamar"));
+        await organiser.Press("Samme sted, bare rettet");
+        Assert.DoesNotContain("Endret etter", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
+
+        await organiser.Press("Lagre", ("sted", "Skoleveien 9, Elverum"));
+        Assert.Contains("Disse får e-post: Kari", organiser.Text, StringComparison.Ordinal);
+        Assert.Equal("Storgata 1, Hamar", (await gateway.Public.Get(there)).Text("place"));
+        await organiser.Press("Lagre og gi beskjed");
+
+        Assert.Contains("Sted: Skoleveien 9, Elverum", (await gateway.Mail(hers, 2)).Text, StringComparison.Ordinal);
+        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
+        Assert.Contains("Ola", Assert.Single(organiser.Page.QuerySelectorAll("#kontakt li")).TextContent, StringComparison.Ordinal);
+        await organiser.Press("Har fått beskjed");
+        Assert.Null(organiser.Page.QuerySelector("#kontakt"));
+    }
+
+    [Fact]
+    public async Task goes_together_with_moving_and_dropping_single_days()
+    {
+        var centre = await gateway.Centre();
+        using var organiser = await Visitor.For(gateway, centre);
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = centre, kind = "course", title = "Kurs", format = "physical", place = "Hamar",
+            starts = "2099-01-19T18:00", ends = "2099-01-21T20:00", pools = new { physical = new { } },
+            programme = Enumerable.Range(19, 3).Select(day => new { title = "Kveld", starts = $"2099-01-{day}T18:00", ends = $"2099-01-{day}T20:00" }),
+        });
+        var id = created.IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+
+        await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
+        await organiser.Press(
+            "Den får nytt sted", ("grunn", "Oppussing"), ("sted", "Elverum"), ("avlys-2099-01-20", "on"), ("flytt-2099-01-21", "2099-01-28T17:00"));
+        await organiser.Press(organiser.Page.QuerySelector("button[value=gjor]")!.TextContent);
+
+        var saved = await gateway.Public.Get($"/v1/activities/{id}");
+        Assert.Equal("Elverum", saved.Text("place"));
+        Assert.Equal(["2099-01-19", "2099-01-28"], saved.Json.GetProperty("days").EnumerateArray().Select(it => it.GetString()));
+    }
+
+    [Fact]
+    public async Task is_asked_of_a_centre_until_it_has_answered()
+    {
+        const string Question = "Si hvor det er, og hvem som kan komme";
+        var centre = await gateway.Centre();
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        await organiser.Press(
+            "Publiser, og åpne påmeldingen", ("tittel", "Høring"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"),
+            ("sted", "Stortinget"), ("pris", "50 kroner"), ("frist", "2099-01-10"));
+        var there = $"/v1/activities/{organiser.Link().Split('/')[^1]}";
+
+        await organiser.Open($"/desk/{centre}");
+        Assert.Contains(Question, organiser.Text, StringComparison.Ordinal);
+        await organiser.Follow("Det som står på programmet");
+        await organiser.Open(organiser.Page.QuerySelector(".tasks a")!.GetAttribute("href")!);
+        await organiser.Press("Lagre", ("hvor", "annet"), ("adgang", "ContactFirst"), ("pris", ""));
+        await organiser.Open($"/desk/{centre}");
+
+        var saved = await gateway.Public.Get(there);
+        Assert.DoesNotContain(Question, organiser.Text, StringComparison.Ordinal);
+        Assert.Equal(("contact-first", "2099-01-10"), (saved.Text("access"), saved.Text("signUpUntil")));
+        Assert.False(saved.Json.TryGetProperty("price", out var price) && price.GetString() is not null);
+    }
+
+    [Fact]
+    public async Task keeps_what_an_earlier_program_omits_and_refuses_what_cannot_be()
+    {
+        var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
+        Task<Reply> Patch(object change) => editor.Patch(there, change, anyVersion);
+        (await Patch(new { location = new { kind = "house", centre }, access = "sign-up", price = "50 kr", signUpUrl = "https://kurs.example/" }))
+            .IsStatus(200);
+
+        var kept = (await Patch(new { profile = new { kind = "course", title = "Ny" } })).IsStatus(200);
+
+        Assert.Equal(("sign-up", "50 kr"), (kept.Text("access"), kept.Text("price")));
+        Assert.Equal(centre, kept.Json.GetProperty("location").GetProperty("centre").GetString());
+        Assert.Contains("Meld deg på hos kurs.example", await gateway.Behind($"/pamelding/{there.Split('/')[^1]}"), StringComparison.Ordinal);
+        Assert.Equal("activity.no_such_house", (await Patch(new { location = new { kind = "house" } })).Code);
+        Assert.Equal("activity.sign_up_url", (await Patch(new { signUpUrl = "javascript:alert(1)" })).Code);
+        Assert.InRange((await Patch(new { signUpUntil = "2099-02-31" })).Status, 400, 422);
+    }
+}

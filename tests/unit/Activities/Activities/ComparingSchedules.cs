@@ -1,0 +1,96 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Weekly;
+using static NetworkBackend.Tests.Activities.Example;
+
+namespace NetworkBackend.Tests.Activities;
+
+/// <summary>The conference is at KBT's address. Number 1 comes in person, and number 2 online.</summary>
+public class ComparingSchedules
+{
+    private static readonly WatchedFacts house = new(Kbt, Times: null, "Hamar", "Innlandet", "Storgata 12, 2317 Hamar");
+    private static readonly Surroundings surroundings = Surroundings.None with { House = it => it == Kbt ? house.AsHouse() : null };
+
+    private static readonly Activity open = OpenWith(new(new(5, []), PoolPlan.Unlimited, null), ActivityFormat.Hybrid)
+        .After(it => it.Change(At("Storstua, Storgata 12, Hamar"))).Come(1).Come(2, AttendanceMode.Digital);
+
+    [Fact]
+    public void tells_of_a_new_place_those_who_go_there_and_the_other_organisers()
+    {
+        var moved = Edit(open, At("Skoleveien 9, Elverum"));
+
+        Assert.Equal(Those(1), Told(moved));
+        Assert.Equal([Kbt], open.After(moved).Unaware.ToArray());
+        Assert.Equal(open.Sequence + 1, open.After(moved).Sequence);
+    }
+
+    [Fact]
+    public void tells_nobody_of_a_correction_a_title_more_seats_or_a_confirmed_house()
+    {
+        var profile = open.Facts!.Profile;
+
+        Assert.Empty(Told(Edit(open, At("Storstuen, Storgata 12, Hamar") with { IsPlaceCorrection = true })));
+        Assert.Empty(Told(Edit(open, ActivityChange.None with { Profile = profile with { Title = "Ny", Location = Location.At(Kbt) } })));
+        Assert.Empty(Told(open.WithNotices(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon)));
+    }
+
+    [Theory]
+    [InlineData("Nyveien 5, 2317 Hamar", "Storstua, Nyveien 5, 2317 Hamar", 1)]
+    [InlineData("Storgata 12, 2408 Elverum", "Storstua, Storgata 12, 2408 Elverum", 1)]
+    [InlineData("Storgt. 12, 2317 Hamar", "Storstua, Storgata 12, Hamar", 0)]
+    [InlineData(null, "Storstua, Storgata 12, Hamar", 0)]
+    public void follows_the_house_also_after_its_centre_has_left(string? address, string place, int told)
+    {
+        var left = open.After(open.WithNotices(open.Leave(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon));
+
+        Assert.All([open, left], activity =>
+        {
+            var followed = Follow(activity, house with { Address = address, Town = place.Split(' ')[^1] });
+            Assert.Equal(place, activity.After(followed).Facts!.Profile.Place);
+            Assert.Equal(told, Told(followed).Count());
+        });
+    }
+
+    [Theory, InlineData(15, 2), InlineData(16, 0)]
+    public void tells_of_a_closing_only_on_its_own_day(int day, int told) =>
+        Assert.Equal(told, Told(Follow(open, house with { Times = WeeklyTimes.None.With(new(new(2026, 9, day), null, [])) })).Count());
+
+    [Fact]
+    public void tells_of_a_house_that_closes_down() => Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
+
+    [Theory]
+    [InlineData("Studio 2", true), InlineData("Storgata 12", true), InlineData("Elverum", false), InlineData("Parkveien 3", false)]
+    public void leaves_a_house_for_a_place_that_is_clearly_another(string place, bool stays)
+    {
+        var inHouse = open.After(Edit(open, ActivityChange.None with { Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) } }));
+
+        Assert.Equal(stays, inHouse.After(Edit(inHouse, At(place))).Facts!.Profile.Location is not null);
+    }
+
+    [Fact]
+    public void keeps_a_call_open_for_a_change_that_the_caller_has_not_seen()
+    {
+        var twice = open.After(it => Edit(it, At("Elverum"))).After(it => Edit(it, At("Løten")));
+
+        Assert.Equal("so", Word(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 1)));
+        Assert.Equal("yes", Word(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 2)));
+    }
+
+    private static ActivityChange At(string place) => ActivityChange.None with { Profile = Profile with { Place = place } };
+
+    private static Decision<ActivityEvent> Edit(Activity activity, ActivityChange change)
+    {
+        var edit = activity.Change(Editor(Sagatun), null, change, ActivityContext.Nothing with { Surroundings = surroundings }, Noon);
+        return activity.WithNotices(edit, Editor(Sagatun), surroundings, Noon, change.IsPlaceCorrection);
+    }
+
+    private static Decision<ActivityEvent> Follow(Activity activity, WatchedFacts? after) =>
+        activity.Follow(new(Kbt, Offering: null, house, after), surroundings, Noon);
+
+    private static IEnumerable<RegistrationId> Told(Decision<ActivityEvent> decision)
+    {
+        Assert.Null(decision.Refusal);
+        return decision.Events.OfType<ParticipantsNotified>().SelectMany(it => it.Registrations);
+    }
+}

@@ -1,0 +1,96 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using static NetworkBackend.Tests.Activities.Example;
+
+namespace NetworkBackend.Tests.Activities;
+
+/// <summary>Four Tuesdays and two seats. Number 1 came on the first day, number 2 did not, and number 3 waits.</summary>
+public class RunningACourse
+{
+    private static readonly DateOnly first = new(2026, 9, 15);
+    private static readonly DateTimeOffset monday = Starts.AddDays(6);
+    private static readonly ShapeChange same = To(ActivityShape.Physical);
+
+    private static readonly NewActivity plan = Conference with
+    {
+        Time = new(new(Starts, null), new(Ends.AddDays(21), null), null),
+        Programme = [.. new[] { 0, 7, 14, 21 }.Select(Session)],
+        Pools = new(new(2, []), null, null),
+        Then = ActivityStep.Open,
+    };
+
+    private static readonly Activity course = Propose(plan).Come([1, 2, 3]).After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
+
+    [Fact]
+    public void lets_people_leave_with_their_days_and_offers_the_seat_until_the_next_day()
+    {
+        var left = course.After(it => it.Cancel(Id(1), true, monday));
+
+        Assert.Equal([first], left.DaysOf(left.Of(1)).ToArray());
+        Assert.Null(left.CannotCertify(Id(1)));
+        Assert.Equal(1, left.Seats.Physical!.Attended);
+        Assert.Equal(Starts.AddDays(7), left.Of(3).OfferUntil);
+        Assert.Equal("registration.has_begun", Word(course.Cancel(Id(1), true, Starts.AddDays(21))));
+    }
+
+    [Theory]
+    [InlineData(null, -1, "yes"), InlineData(null, 6, "registration.not_open"), InlineData(-2, -1, "registration.not_open")]
+    [InlineData(6, 6, "yes"), InlineData(6, 7, "registration.not_open"), InlineData(99, 21, "registration.not_open")]
+    public void closes_public_sign_up_at_the_start_or_on_the_day_set(int? lastDay, int today, string word)
+    {
+        var open = Propose(plan with { SignUpUntil = lastDay is { } days ? first.AddDays(days) : null });
+
+        Assert.Equal(word, Word(open.Register(Person(9), Id(9), Come(), [], Starts.AddDays(today))));
+    }
+
+    [Fact]
+    public void moves_only_the_days_that_remain_also_after_a_postponement()
+    {
+        var postponed = course.Reshaped(To(ActivityShape.Postponed), monday);
+
+        Assert.Equal([0, 8, 15, 22], Days(course.Reshaped(same.At(Starts.AddDays(8)), monday)));
+        Assert.Equal([0, 50, 57, 64], Days(postponed.Reshaped(same.At(Starts.AddDays(50)), Starts.AddDays(40))));
+    }
+
+    [Fact]
+    public void moves_and_drops_single_days_and_shows_feeds_the_dropped_one()
+    {
+        var changed = course.Reshaped(same with { Days = [Move(7, 9), Move(21, null)] }, monday);
+
+        Assert.Equal([0, 9, 14], Days(changed));
+        Assert.Equal(Ends.AddDays(14), changed.Times.Ends);
+        Assert.Equal("act-aaaaaaaa-20260922", Assert.Single(ActivityOccurrences.Dropped(Placed(changed), monday)).Id);
+    }
+
+    [Theory]
+    [InlineData(0, 9, "activity.day_was_held"), InlineData(7, 14, "shape.days"), InlineData(8, 9, "shape.days"), InlineData(7, 2, "shape.needs_date")]
+    public void refuses_an_impossible_day(int day, int to, string code) =>
+        Assert.Equal(code, Word(course.Reshape(same with { Days = [Move(day, to)] }, monday)));
+
+    [Fact]
+    public void keeps_held_days_in_an_edited_programme() => Assert.Equal("activity.day_was_held", Word(course.Change(
+        Editor(Sagatun), null, ActivityChange.None with { Programme = plan.Programme[1..] }, ActivityContext.Nothing, monday)));
+
+    [Fact]
+    public void keeps_the_place_and_the_state_of_held_days()
+    {
+        var online = course.Reshaped(To(ActivityShape.Digital), monday);
+        var days = ActivityOccurrences.Of(Placed(online.Reshaped(To(ActivityShape.Cancelled), monday)), monday).Take(2);
+
+        Assert.Equal((AttendanceMode.Digital, RegistrationState.Attended), (online.Of(1).Mode, online.Of(1).State));
+        Assert.Equal([("Gardermoen", false), (null, true)], days.Select(it => (it.Place.Venue, it.IsCancelled)));
+    }
+
+    [Fact]
+    public void takes_no_seat_from_those_who_attend() => Assert.Equal(
+        "shape.attended", Word(course.After(it => it.Attend(Editor(Sagatun), Id(2), Starts)).Reshape(To(ActivityShape.Physical, 1), monday)));
+
+    private static ProgrammeSession Session(int day) => new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kveld", null, null, []);
+
+    private static DayMove Move(int day, int? to) => new(first.AddDays(day), to is { } days ? new(Starts.AddDays(days), null) : null);
+
+    private static IEnumerable<int> Days(Activity activity) => activity.Days.Select(it => it.DayNumber - first.DayNumber);
+
+    private static PlacedActivity Placed(Activity activity) =>
+        Surroundings.None.Placed(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
+}

@@ -1,0 +1,68 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using static NetworkBackend.Tests.Agendas.Planned;
+
+namespace NetworkBackend.Tests.Agendas;
+
+public class SayingWhereAndWho
+{
+    [Theory]
+    [InlineData("Stortinget"), InlineData("Nidaros DPS"), InlineData("Thon Hotell"), InlineData("Biblioteket"), InlineData("København")]
+    public void gives_an_unrecognised_place_no_town_or_street_until_staff_name_the_house(string place)
+    {
+        var unclear = Course.Profile with { Place = place };
+
+        Assert.True(Day(unclear).Place is { Town: null, Address: null, House: null, IsNamed: false });
+        Assert.Equal(Centre.Address, Day(unclear with { Location = Location.At(Centre.Id) }).Place.Address);
+    }
+
+    [Fact]
+    public void keeps_closings_from_what_is_elsewhere()
+    {
+        var away = Course with { Profile = Course.Profile with { Place = "Hamar", Location = Location.Elsewhere } };
+
+        Assert.Equal(OccurrenceState.On, Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [])), [], away).Single().State);
+    }
+
+    [Theory]
+    [InlineData(null, null, WayToJoin.NotOpen), InlineData(OfferingAccess.WalkIn, null, WayToJoin.WalkIn)]
+    [InlineData(OfferingAccess.Referral, null, WayToJoin.Referral), InlineData(null, "https://kurs.example", WayToJoin.SignUp)]
+    public void says_just_come_only_if_staff_chose_it(OfferingAccess? access, string? url, WayToJoin way) =>
+        Assert.Equal(way, Day(Course.Profile with { Access = access, SignUpUrl = url }).Way);
+
+    [Theory]
+    [InlineData("Storgt. 12 B", false, "Nyveien 5, 2408 Elverum", "Elverum"), InlineData("Parkgata 1", false, "Parkgata 1", "Hamar")]
+    [InlineData(null, true, null, "Elverum"), InlineData(null, false, null, "Hamar")]
+    public void moves_an_offering_with_its_house_and_keeps_a_hidden_address(string? address, bool isInHouse, string? then, string town)
+    {
+        OfferingPlace place = new("Hamar", null, address, [], isInHouse ? Location.At(Centre.Id) : null);
+        var moved = new WatchedFacts(Centre.Id, null, "Elverum", "Innlandet", "Nyveien 5, 2408 Elverum").AsHouse();
+
+        var followed = OfferingPlaces.Follow(place, Centre, moved);
+
+        Assert.Equal((then, town), (followed.Address, followed.Town));
+    }
+
+    [Fact]
+    public void takes_an_offering_out_of_its_house_with_another_address()
+    {
+        OfferingPlace stored = new("Hamar", null, Centre.Address, [], Location.At(Centre.Id));
+        var sent = stored with { Address = "Parkgata 1" };
+
+        Assert.Equal(sent with { Location = null }, OfferingPlaces.Settle(sent, stored, Centre).Value);
+        Assert.Equal("offering.not_in_house", OfferingPlaces.Settle(sent, stored: null, Centre).Refusal?.Code);
+    }
+
+    [Fact]
+    public void keeps_the_dropped_date_of_an_offering_until_it_is_back()
+    {
+        var published = Offering.None.With([new OfferingWritten(Centre.Id, Cafe.Facts, Now), new OfferingMoved(OfferingState.Published, Now)]);
+        var paused = published.With(new OfferingMoved(OfferingState.Paused, Now));
+
+        Assert.Equal(At(Tuesday, 11), Assert.Single(paused.Dropped).Starts);
+        Assert.Empty(paused.With(new OfferingMoved(OfferingState.Published, Now)).Dropped);
+    }
+
+    private static Occurrence Day(ActivityProfile profile) => Listed(new(Tuesday, Tuesday), Centre, [], Course with { Profile = profile }).Single();
+}

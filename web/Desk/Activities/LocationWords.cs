@@ -1,0 +1,38 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities;
+
+/// <summary>The texts that ask where something is, and who may come.</summary>
+internal static class LocationWords
+{
+    extension(DeskWords words)
+    {
+        public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
+        public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
+        public string InHouseOf(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
+        public string AtAnotherPlace => words["Et annet sted", "Ein annan stad", "Somewhere else"];
+        public string OnlyOnline => words["Bare på nett", "Berre på nett", "Online only"];
+        public string RoomOrAddress => words[
+            "Rom, eller adresse og by",
+            "Rom, eller adresse og by",
+            "A room, or an address and town"];
+        public string SignUpAndPrice => words["Påmelding og pris", "Påmelding og pris", "Sign-up and price"];
+        public string SignUpUntil => words[
+            "Siste dag for påmelding. Tomt betyr til det begynner",
+            "Siste dag for påmelding. Tomt tyder til det byrjar",
+            "Last day to sign up. Empty means until it starts"];
+        public string SignUpOnOtherSite => words[
+            "Nettadresse, hvis påmeldingen er et annet sted",
+            "Nettadresse, om påmeldinga er ein annan stad",
+            "Web address, if people sign up somewhere else"];
+        public string SayWhereAndWho => words[
+            "Si hvor det er, og hvem som kan komme",
+            "Sei kvar det er, og kven som kan kome",
+            "Say where it is, and who can come"];
+        public string UnclearMeans => words[
+            "Åpne hver av disse, og svar på «Hvor er det?» og «Hvordan kommer folk?». Til da kan de mangle kart og «Bare kom».",
+            "Opne kvar av desse, og svar på «Kvar er det?» og «Korleis kjem folk?». Til då kan dei mangle kart og «Berre kom».",
+            "Open each of these, and answer ‘Where is it?’ and ‘How do people join?’. Until then they may lack a map and ‘Just come’."];
+        public string NothingIsUnclear => words["Alt er avklart.", "Alt er avklart.", "Everything is settled."];
+    }
+}

@@ -1,0 +1,92 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities;
+
+/// <summary>The texts about changes that participants hear of.</summary>
+internal static class NotifyingWords
+{
+    extension(DeskWords words)
+    {
+        public string ChangedSinceSignUp => words[
+            "Endret etter påmeldingen:",
+            "Endra etter påmeldinga:",
+            "Changed since the sign-up:"];
+        public string LastChangedOn(string day) => words[
+            $"Sist endret {day}. Dette gjelder nå:",
+            $"Sist endra {day}. Dette gjeld no:",
+            $"Last changed on {day}. This applies now:"];
+        public string ChangeTouchesPeople => words[
+            "Endringen gjelder folk som er påmeldt",
+            "Endringa gjeld folk som er påmelde",
+            "The change affects people who have signed up"];
+        public string NotSavedYetChanges => words[
+            "Ingenting er lagret ennå. Dette blir endret for dem:",
+            "Ingenting er lagra enno. Dette blir endra for dei:",
+            "Nothing is saved yet. This changes for them:"];
+        public string TheseGetMail => words["Disse får e-post:", "Desse får e-post:", "These people get an e-mail:"];
+        public string SaveAndTell => words["Lagre og gi beskjed", "Lagre og gi beskjed", "Save and tell them"];
+        public string OnlyNewSpelling => words[
+            "Samme sted, bare rettet",
+            "Same stad, berre retta",
+            "Same place, only corrected"];
+        public string BackToTheForm => words["Tilbake til skjemaet", "Tilbake til skjemaet", "Back to the form"];
+        public string ContactThese => words["Ta kontakt med disse", "Ta kontakt med desse", "Contact these people"];
+        public string RingAboutChange => words[
+            "Får ikke e-post. Ring og si fra.",
+            "Får ikkje e-post. Ring og sei frå.",
+            "Gets no e-mail. Ring and tell them."];
+        public string MayBeDuplicate => words[
+            "Kan være påmeldt flere ganger. Snakk med personen før dere melder av noen: hvem som helst kan skrive et navn.",
+            "Kan vere påmeld fleire gonger. Snakk med personen før de melder av nokon: kven som helst kan skrive eit namn.",
+            "May have signed up more than once. Talk to them before you cancel either entry: anyone can type a name."];
+        public string WasRepeatWithoutSeat => words[
+            "Denne påmeldingen ble før regnet som en gjentakelse, og teller nå for seg. Si fra om personen har plass eller venter.",
+            "Denne påmeldinga vart før rekna som ei gjentaking, og tel no for seg. Sei frå om personen har plass eller ventar.",
+            "This sign-up used to count as a repeat, and now counts on its own. Tell them whether they have a seat or are waiting."];
+        public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Has been told"];
+        public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Settled, it stays"];
+        public string PeopleCountOnThese => words["Dager med påmeldte", "Dagar med påmelde", "Days with sign-ups"];
+        public string TheyAreToldOfHouse => words[
+            "Stenger dere en av disse dagene, eller flytter senteret, får de påmeldte e-post. Arrangøren får i oppgave å ringe resten.",
+            "Stengjer de ein av desse dagane, eller flyttar senteret, får dei påmelde e-post. Arrangøren får i oppgåve å ringje resten.",
+            "If you close on one of these days, or the centre moves, those who signed up get an e-mail. The organiser gets a task to ring the rest."];
+        public string TheyAreToldOfOffering => words[
+            "Avlyser dere en av disse dagene her, får de påmeldte beskjed om å ringe først. Avlys aktiviteten også.",
+            "Avlyser de ein av desse dagane her, får dei påmelde beskjed om å ringje først. Avlys aktiviteten òg.",
+            "If you cancel one of these days here, those who signed up are told to ring first. Cancel the activity too."];
+        public string NewEnd => words[
+            "Ny slutt, hvis den endres",
+            "Ny slutt, om han blir endra",
+            "The new end, if it changes"];
+        public string NewTimeOfNextDay => words[
+            "Nytt tidspunkt for neste dag. Dagene etter flytter med",
+            "Nytt tidspunkt for neste dag. Dagane etter flyttar med",
+            "The new time of the next day. Later days move with it"];
+        public string HasOtherPlace => words["Den får nytt sted", "Han får ny stad", "It gets a new place"];
+        public string SayWhere => words[
+            "Velg eller skriv det nye stedet.",
+            "Vel eller skriv den nye staden.",
+            "Choose or enter the new place."];
+        public string SingleDays => words[
+            "Flytt eller avlys enkelte dager",
+            "Flytt eller avlys enkelte dagar",
+            "Move or cancel single days"];
+        public string MoveTo => words["Flytt til", "Flytt til", "Move to"];
+        public string DropThisDay => words["Avlys denne dagen", "Avlys denne dagen", "Cancel this day"];
+
+        /// <summary>What has changed, e.g. "tid, sted".</summary>
+        public string Of(ScheduleAspects aspects)
+        {
+            (ScheduleAspects Aspect, string Word)[] all =
+            [
+                (ScheduleAspects.Time, words["tid", "tid", "the time"]),
+                (ScheduleAspects.Place, words["sted", "stad", "the place"]),
+                (ScheduleAspects.Format, words["om det er på nett", "om det er på nett", "whether it is online"]),
+                (ScheduleAspects.State, words["om det blir noe av", "om det blir noko av", "whether it takes place"]),
+                (ScheduleAspects.Seat, words["plassen", "plassen", "the seat"]),
+            ];
+            return string.Join(", ", all.Where(it => aspects.HasFlag(it.Aspect)).Select(it => it.Word));
+        }
+    }
+}

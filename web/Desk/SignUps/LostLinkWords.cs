@@ -1,0 +1,36 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.SignUps;
+
+/// <summary>The texts for people who have lost their private link.</summary>
+internal static class LostLinkWords
+{
+    extension(DeskWords words)
+    {
+        public string PrivateLinkHasEnded => words[
+            "Denne lenken virker ikke. Den kan være byttet ut med en ny, eller påmeldingen kan være slettet.",
+            "Denne lenka verkar ikkje. Ho kan vere bytt ut med ei ny, eller påmeldinga kan vere sletta.",
+            "This link does not work. It may have been replaced by a new one, or the sign-up may have been erased."];
+        public string DoNotSignUpAgain => words[
+            "Er du påmeldt, trenger du ikke å melde deg på en gang til.",
+            "Er du påmeld, treng du ikkje å melde deg på ein gong til.",
+            "If you are signed up, you do not need to sign up again."];
+        public string AddressYouUsed => words[
+            "E-postadressen du meldte deg på med",
+            "E-postadressa du melde deg på med",
+            "The e-mail address that you signed up with"];
+        public string SendMyLink => words["Send meg lenken", "Send meg lenka", "Send me the link"];
+        public string LinkMayBeOnItsWay => words[
+            "Er adressen påmeldt, sender vi lenken dit. Vi sender den høyst én gang i døgnet. Se også i søppelposten.",
+            "Er adressa påmeld, sender vi lenka dit. Vi sender ho høgst éin gong i døgnet. Sjå òg i søppelposten.",
+            "If the address is signed up, we send the link there. We send it at most once a day. Check your junk folder too."];
+        public string RingIfByTelephone => words[
+            "Meldte du deg på med telefonnummer? Ring, så får du lenken.",
+            "Melde du deg på med telefonnummer? Ring, så får du lenka.",
+            "Did you sign up with a phone number? Ring to get your link."];
+        public string RingForTheLink => words[
+            "Dette nettstedet sender ikke e-post. Ring, så får du lenken.",
+            "Denne nettstaden sender ikkje e-post. Ring, så får du lenka.",
+            "This site does not send e-mail. Ring to get your link."];
+    }
+}
