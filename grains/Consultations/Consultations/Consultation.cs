@@ -77,8 +77,9 @@ internal sealed partial record Consultation
         var isCutShort = !IsOpEd && Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
         var rule = change.Rule ?? (isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule);
 
-        // A committee can move its hearing after the notes are finished.
-        var movesOnlyHearing = profile.Equals(Profile with { HeldAt = heldAt }) && deadline == Deadline && rule.Equals(Rule);
+        // A committee can move its hearing after the notes are finished. One without a deadline has its time as that.
+        var keepsDeadline = deadline == Deadline || (Deadline == Profile.HeldAt && deadline == heldAt);
+        var movesOnlyHearing = profile.Equals(Profile with { HeldAt = heldAt }) && keepsDeadline && rule.Equals(Rule);
         return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule)
             ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
             ? refusal

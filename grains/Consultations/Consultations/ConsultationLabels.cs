@@ -29,9 +29,10 @@ internal static class ConsultationLabels
     /// <summary>Adds the conditions on <c>consultation_row c</c>. Op-eds are selected only by their kind.</summary>
     public static void Select(Selection selection, Conditions where)
     {
-        var kinds = Enum.GetValues<JointTextKind>()
-            .Where(it => selection.Kinds.IsEmpty ? it != JointTextKind.OpEd : selection.Kinds.Contains(SelectionRules.NameOf(it)));
-        where.Add(new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where));
+        var kinds = Enum.GetValues<JointTextKind>().Where(it => selection.Kinds.Contains(SelectionRules.NameOf(it)));
+        where.Add(selection.Kinds.IsEmpty
+            ? $"c.kind <> {where.Value(JointTextKind.OpEd.Word())}"
+            : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where));
         foreach (var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic))
         {
             var matches = $"l.kind = {where.Value(criterion.Kind)} AND {criterion.In("l.value", where)}";

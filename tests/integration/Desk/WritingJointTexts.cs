@@ -1,5 +1,6 @@
 using System.Text;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -87,6 +88,32 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task lets_partners_follow_what_is_open()
+    {
+        var lead = await gateway.Centre();
+        var (id, hearing) = await Begin("oral-hearing", lead);
+        var (hidden, opEd) = await Begin("op-ed", lead);
+        const string Period = "from=2098-10-26&to=2098-10-26&q=ettervern";
+        string[] outputs = [$"/feeds/consultations.rss?{Period}", $"/calendars/consultations.ics?{Period}"];
+        (await gateway.Operator.Patch(hearing, new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, anyVersion)).IsStatus(200);
+
+        using var webmaster = await Visitor.For(gateway, lead);
+        await webmaster.Open($"/del?list=consultations&{Period}");
+        Assert.Matches("(?s)5. november 2098.*/feeds/consultations.rss.*/calendars/consultations.ics", webmaster.Text);
+        Assert.True(await Has(gateway.Public, outputs[1], "DTSTART;VALUE=DATE:20981026\r\nDTEND;VALUE=DATE:20981027"));
+        Assert.True(await Has(gateway.Public, outputs[1], "DTSTART:20981105T090000Z"));
+        foreach (var output in outputs)
+        {
+            Assert.Equal((true, false), (await Has(gateway.Public, output, id), await Has(gateway.Public, output, hidden)));
+        }
+
+        (await gateway.Operator.Post($"{hearing}/response/abandon", new { reason = "Avlyst" })).IsStatus(200);
+        (await gateway.Operator.Post($"{hearing}/close", null)).IsStatus(200);
+        Assert.False(await Has(gateway.Public, outputs[0], id));
+    }
+
+    [Fact]
     public async Task passes_the_lead_to_a_successor_once_it_takes_part()
     {
         var (lead, successor) = (await gateway.Centre(), await gateway.Centre());
@@ -150,6 +177,18 @@ public class WritingJointTexts(RunningGateway gateway)
         Assert.Equal("Vi ber om åtte uker. Det brenner. Tusen takk.\n", (await editor.Get($"{text}/response/sections/1")).Text("text"));
         Assert.Empty((await editor.Get($"{text}/response/amendments?state=open")).Items);
     }
+
+    [PostgresFact, Trait("Size", "long")]
+    public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    {
+        WritingJointTexts texts = new(other);
+        await texts.shows_an_op_ed_only_to_its_parties_until_it_is_printed();
+        await texts.says_who_stands_behind_a_response_and_finds_it_by_network_and_topic();
+        await texts.lets_partners_follow_what_is_open();
+        await texts.passes_the_lead_to_a_successor_once_it_takes_part();
+        await texts.adds_hands_over_leaves_and_resumes_at_the_desk();
+        await texts.proposes_again_after_a_collision_without_retyping(isRejected: false);
+    });
 
     private static async Task<bool> Has(Client caller, string path, string text) =>
         Encoding.UTF8.GetString((await caller.Get(path)).IsStatus(200).Body).Contains(text, StringComparison.Ordinal);

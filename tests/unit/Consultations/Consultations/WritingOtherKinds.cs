@@ -56,6 +56,15 @@ public class WritingOtherKinds
     }
 
     [Fact]
+    public void moves_a_finished_hearing_that_has_no_deadline_of_its_own()
+    {
+        var ready = SigningOf(oral with { HeldAt = oral.Deadline }).Signed(Kbt, Varres);
+        var moved = ConsultationChange.None with { HeldAt = oral.HeldAt, Deadline = oral.HeldAt };
+
+        Assert.Equal("yes", Word(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon)));
+    }
+
+    [Fact]
     public void lets_the_lead_speak_when_the_speaker_leaves()
     {
         var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres]));
