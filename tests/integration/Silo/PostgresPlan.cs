@@ -13,9 +13,22 @@ internal static class PostgresPlan
     /// <summary>Steps that read more rows than a page has, where the planner would rather take any index than none.</summary>
     public static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query, int enough = Enough)
     {
-        var plan = await database.Write(
-            session => session.Query([query with { Sql = "EXPLAIN (ANALYZE, FORMAT JSON) " + query.Sql }], row => row.Text("QUERY PLAN")));
-        using var json = JsonDocument.Parse(plan[0]);
+        var plan = await database.Write(session => session.Query([Explained(query)], row => row.Text("QUERY PLAN")));
+        return Beyond(enough, plan[0]);
+    }
+
+    /// <summary>The same on a connection of readers, whose planner may scan a table.</summary>
+    public static async Task<IEnumerable<string>> TooMuchForReaders(IDatabase database, Statement query, int enough)
+    {
+        var plan = await database.Read(Explained(query), row => row.Text("QUERY PLAN"), CancellationToken.None);
+        return Beyond(enough, plan[0]);
+    }
+
+    private static Statement Explained(Statement query) => query with { Sql = "EXPLAIN (ANALYZE, FORMAT JSON) " + query.Sql };
+
+    private static string[] Beyond(int enough, string plan)
+    {
+        using var json = JsonDocument.Parse(plan);
         return [.. Steps(json.RootElement[0].GetProperty("Plan")).Where(it => RowsOf(it) > enough).Select(
             it => $"{it.GetProperty("Node Type")} read {RowsOf(it)} rows")];
     }
