@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Measures the budgets of docs/performance.md, each as a ratio to a reference in the same run, and prints a table.
 # shellcheck disable=SC2317 # Measurements are called by their names.
-set -euo pipefail
+set -Eeuo pipefail
+shopt -s inherit_errexit
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
 
 usage() {
   cat <<'TEXT'
-bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--tiny]
+bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-up 60] [--against PROGRAM] [--tiny]
 
 Modes; without one, the first five run:
   --appends        durable appends to the event log
@@ -15,7 +16,7 @@ Modes; without one, the first five run:
   --posts          publishing updates over HTTP
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
-  --mix            a mix of readers beside 5 writes a second, in a usual network and in one ten times as large
+  --mix            readers beside 5 writes a second, and partners' selections, in a usual network and in one ten times as large
   --silos          publishing on three silos and on one, with 50 ms to the database
   --deep           long feeds, with 1,000,000 updates
   --responses      large joint responses
@@ -31,6 +32,9 @@ Modes; without one, the first five run:
 Options:
   --updates  another number of updates or documents
   --seconds  the length of each measurement
+  --turns    how often a measurement and its reference alternate
+  --warm-up  the seconds of load before a server is measured, while .NET compiles its code
+  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts and --mix
   --tiny     sizes that only show that the modes run; the figures mean nothing
 TEXT
 }
@@ -45,12 +49,15 @@ wants() {
 # Prints the size for this run: scaled FULL TINY
 scaled() { if [ -n "$tiny" ]; then echo "$2"; else echo "$1"; fi; }
 
-modes=() updates='' seconds='' tiny=''
+modes=() updates='' seconds='' turns='' warming=60 against='' tiny=''
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
     --updates) need_value "$@"; updates=$2; shift 2 ;;
     --seconds) need_value "$@"; seconds=$2; shift 2 ;;
+    --turns) need_value "$@"; turns=$2; shift 2 ;;
+    --warm-up) need_value "$@"; warming=$2; shift 2 ;;
+    --against) need_value "$@"; against=$2; shift 2 ;;
     --tiny) tiny=yes; shift ;;
     --appends | --start | --posts | --registrations | --pages | --mix | --silos | --deep | --responses | --offerings | --files | \
       --selections | --search | --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
@@ -60,7 +67,8 @@ done
 [ ${#modes[@]} -gt 0 ] || modes=(appends start posts registrations pages)
 export BENCH_TINY=$tiny
 seconds=${seconds:-$(scaled 4 1)}
-turns=$(scaled 5 1)
+turns=${turns:-$(scaled 5 1)}
+[ -z "$against" ] || [ -f "$against" ] || { echo "--against names no file: $against" >&2; exit 2; }
 
 need_sdk
 missing=()
@@ -77,6 +85,10 @@ chmod 755 "$work"
 server_pid='' baseline_pid='' cluster_pids=()
 as_postgres() { if [ "$(id -u)" = 0 ]; then setpriv --reuid postgres --regid postgres --clear-groups "$@"; else "$@"; fi; }
 finish() {
+  local status=$? log
+  for log in "$work/pg/log" "$work/baseline.log" "$work"/server*.log; do
+    if [ "$status" != 0 ] && [ -s "$log" ]; then echo "The end of ${log#"$work"/}:" && tail -n 10 "$log"; fi >&2
+  done
   [ -z "$server_pid" ] || kill "$server_pid" 2>/dev/null || true
   [ -z "$baseline_pid" ] || kill "$baseline_pid" 2>/dev/null || true
   [ ${#cluster_pids[@]} = 0 ] || kill -KILL "${cluster_pids[@]}" 2>/dev/null || true
@@ -85,6 +97,7 @@ finish() {
   rm -rf "$work"
 }
 trap finish EXIT
+trap 'echo "bench.sh: line $LINENO ended with status $?: $BASH_COMMAND" >&2' ERR
 
 # BUILT_BENCH names an existing build to use instead.
 bench_program=${BUILT_BENCH:-$root/tests/bench/bin/Release/net10.0/NetworkBackend.Bench.dll}
@@ -106,17 +119,18 @@ as_postgres "$pg/pg_ctl" -D "$work/pg" -w -o "-p $pg_port -c listen_addresses=12
 sql() { "$pg/psql" -q -h 127.0.0.1 -p "$pg_port" -U postgres "$@"; }
 connection() { echo "Host=127.0.0.1;Port=$pg_port;Username=postgres;Database=$1"; }
 
-until_ready() {
+until_ready() { # URL of the process that was started last
   local until=$((SECONDS + 180))
   until curl -fs -o /dev/null "$1"; do
-    if [ $SECONDS -gt $until ]; then echo "$1 does not answer" >&2; cat "$work/server.log" >&2; exit 1; fi
+    kill -0 $! 2>/dev/null || { echo "The process for $1 has ended." >&2; exit 1; }
+    [ $SECONDS -le $until ] || { echo "$1 does not answer." >&2; exit 1; }
     sleep 0.05
   done
 }
 start_server() { # folder, database or nothing
   local begun; begun=$(date +%s%N)
   NETWORK_READS_PER_MINUTE=0 NETWORK_WRITES_PER_MINUTE=0 dotnet "$program" \
-    --port "$port" --data "$1" ${2:+--database "$2"} >"$work/server.log" 2>&1 &
+    --port "$port" --data "$1" ${2:+--database "$2"} >"$work/server-$port.log" 2>&1 &
   server_pid=$!
   until_ready "$address/v1/feeds/all"
   first_answer=$(( ($(date +%s%N) - begun) / 1000000 ))
@@ -124,16 +138,39 @@ start_server() { # folder, database or nothing
 }
 stop_server() { kill "$server_pid"; wait "$server_pid" || true; server_pid=''; }
 start_baseline() { # arguments of the program, which responds at /ready
-  dotnet "$bench_program" "$@" >/dev/null 2>&1 &
+  dotnet "$bench_program" "$@" >"$work/baseline.log" 2>&1 &
   baseline_pid=$!
   until_ready "http://127.0.0.1:$baseline_port/ready"
 }
+# Runs a function on the build of --against, which has the port of the baseline.
+on_other() { program=$against port=$baseline_port address="http://127.0.0.1:$baseline_port" folder="$folder-other" "$@"; }
+start_other() { # database or nothing
+  local server_pid
+  on_other start_server "$folder-other" "$@"
+  baseline_pid=$server_pid
+}
 stop_baseline() { kill "$baseline_pid"; wait "$baseline_pid" 2>/dev/null || true; baseline_pid=''; }
 warm_up() { [ -n "$tiny" ] || "$@" >/dev/null; }
-wrk_rate() { wrk -t2 -c32 -d"${seconds}s" "$@" | awk '/Requests\/sec/ { print $2 }'; }
+# Runs wrk, and fails with its report if a request did. A cold server can need longer than wrk's own limit of two seconds.
+checked_wrk() {
+  if ! wrk --timeout 30s "$@" >"$work/wrk" 2>&1 || grep -qE 'Non-2xx|Socket errors' "$work/wrk"; then
+    echo "Requests failed: wrk $*" >&2
+    cat "$work/wrk" >&2
+    return 1
+  fi
+  cat "$work/wrk"
+}
+wrk_rate() { checked_wrk -t2 -c32 -d"${seconds}s" "$@" | awk '/Requests\/sec/ { print $2 }'; }
 median() { sed -n "$(((turns + 1) / 2))p"; }
-# Alternates two measurements, so that other load on the machine affects both. Prints the pair with the median ratio: first, second, ratio.
-in_turn() { for _ in $(seq "$turns"); do echo "$("$1") $("$2")"; done | awk '{ print $1, $2, ($2 > 0 ? $1 / $2 : 0) }' | sort -g -k 3 | median; }
+# Alternates two measurements, so that other load on the machine affects both. Sets here, there and by (their ratio) to the median pair.
+in_turn() {
+  for _ in $(seq "$turns"); do
+    here=$("$1")
+    there=$("$2")
+    awk -v a="${here:?$1 gave no figure}" -v b="${there:?$2 gave no figure}" 'BEGIN { print a, b, (b > 0 ? a / b : 0) }'
+  done >"$work/pairs"
+  read -r here there by < <(sort -g -k 3 "$work/pairs" | median)
+}
 row() { printf '| %s | %s | %s | %s |\n' "$1" "$2" "$3" "$4"; }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", (b > 0 ? a / b : 0) }'; }
 
@@ -185,7 +222,6 @@ measure_streams() {
   start_server "$work/streams" "$(connection streams)"
   bench load "$address" "$work/streams/operator.key" "$centres" 0 "$centres" 1 >/dev/null
   stop_server
-  sql -d streams -c 'vacuum analyze'
   start_server "$work/streams" "$(connection streams)"
   start_baseline bare-streams "$baseline_port"
   bench streams "$address" "$work/streams/operator.key" "$server_pid" "http://127.0.0.1:$baseline_port" "$baseline_pid" "$(scaled 5000 6)"
@@ -199,25 +235,36 @@ sql -d plain -c 'create table plain (id bigserial primary key, stream text, payl
 cat >"$work/insert.sql" <<'SQL'
 insert into plain (stream, payload, hash) values ('bench/b:00000000000000000000000000000000', '{"at":"2026-01-01T00:00:00Z","of":"upd-0123456789abcdef0123"}', decode(repeat('ab', 32), 'hex'));
 SQL
-inserts() { "$pg/pgbench" -h 127.0.0.1 -p "$pg_port" -U postgres -n -c 32 -j 2 -T "$seconds" -f "$work/insert.sql" plain 2>/dev/null | awk '/^tps/ { print $3 }'; }
-commit() { "$pg/pgbench" -h 127.0.0.1 -p "$pg_port" -U postgres -n -c 1 -T "$seconds" -f "$work/insert.sql" plain 2>/dev/null | awk '/^latency average/ { print $4 }'; }
+inserts() { "$pg/pgbench" -h 127.0.0.1 -p "$pg_port" -U postgres -n -c 32 -j 2 -T "$seconds" -f "$work/insert.sql" plain | awk '/^tps/ { print $3 }'; }
+commit() { "$pg/pgbench" -h 127.0.0.1 -p "$pg_port" -U postgres -n -c 1 -T "$seconds" -f "$work/insert.sql" plain | awk '/^latency average/ { print $4 }'; }
 
-# Publishing over HTTP, on both databases. The JIT recompiles the server's code during the first half minute.
+# Publishing over HTTP, on both databases. The JIT recompiles the server's code during the first minute.
 publish() { # callers, seconds; prints updates a second, the median and the 99th percentile in ms
-  KEY=$key wrk -t"$(($1 > 1 ? 2 : 1))" -c"$1" -d"$2s" -s "$root/deploy/publish.lua" "$address" 2>&1 >/dev/null | tail -n 1
+  KEY=$(cat "$folder/operator.key") checked_wrk -t"$(($1 > 1 ? 2 : 1))" -c"$1" -d"$2s" -s "$root/deploy/publish.lua" "$address" | tail -n 1
+}
+new_database() { # sqlite or postgres, name; prints the connection string, if there is one
+  if [ "$1" = postgres ]; then sql -c "create database $2" && connection "$2"; fi
 }
 measure_posts() {
-  local database key here there by median last
+  local database folder here there by median last
+  posted() { publish 32 "$seconds" | tee "$work/posted" | cut -f 1; }
+  posted_by_other() { on_other posted; }
   for database in sqlite postgres; do
-    if [ "$database" = postgres ]; then sql -c 'create database posts'; start_server "$work/posts-$database" "$(connection posts)"; else start_server "$work/posts-$database"; fi
-    key=$(cat "$work/posts-$database/operator.key")
-    warm_up publish 32 30
-    posted() { publish 32 "$seconds" | tee "$work/posted" | cut -f 1; }
-    read -r here there by < <(in_turn posted inserts)
+    folder=$work/posts-$database
+    start_server "$folder" "$(new_database "$database" posts)"
+    seconds=$warming warm_up posted
+    if [ -n "$against" ]; then
+      start_other "$(new_database "$database" other)"
+      seconds=$warming warm_up posted_by_other
+      in_turn posted posted_by_other
+      row "updates published a second against another build, $database" "$here" "the other build: $there" "$(ratio "$by" 1)"
+      stop_baseline
+    fi
+    in_turn posted inserts
     read -r median last < <(cut -f 2,3 "$work/posted")
-    row "updates written and published a second, 32 callers, $database" "$here (median $median ms, 99th $last ms)" "pgbench inserts: ${there%.*}" "$(ratio "$by" 1)"
+    row "updates written and published a second, 32 callers, $database" "$here (median $median ms, 99th $last ms)" "pgbench inserts: ${there%.*}" "$(printf %.3f "$by")"
     alone() { publish 1 "$seconds" | cut -f 2; }
-    read -r here there by < <(in_turn alone commit)
+    in_turn alone commit
     row "one caller publishes an update, $database" "$here ms" "one plain commit: $there ms" "$(ratio "$by" 1) × the time"
     stop_server
   done
@@ -253,14 +300,13 @@ measure_silos() {
   start_cluster three 20 3
   publish_on() { # name, first host
     local address="http://127.0.0.$2:$port"
-    curl -fs -o /dev/null "$address/v1/feeds/all" # a gateway that caches the feed makes each publication wait for it
-    key=$(cat "$work/$1/operator.key") publish "$(scaled 32 1)" "$seconds" | cut -f 1
+    folder=$work/$1 publish "$(scaled 32 1)" "$seconds" | cut -f 1
   }
   on_one() { publish_on one 10; }
   on_three() { publish_on three 20; }
-  seconds=30 warm_up on_one
-  seconds=30 warm_up on_three
-  read -r here there by < <(in_turn on_three on_one)
+  seconds=$warming warm_up on_one
+  seconds=$warming warm_up on_three
+  in_turn on_three on_one
   row "updates published a second on three silos, $delay ms to the database" "$here" "on one silo: $there" "$(ratio "$by" 1)"
   kill -KILL "${cluster_pids[@]}"
   wait "${cluster_pids[@]}" 2>/dev/null || true
@@ -298,7 +344,6 @@ measure_appends() {
 measure_pages() {
   local entries=${updates:-$(scaled 100000 300)} page="$address/v1/feeds/topics/hope?limit=20" tag first_cold deep here there by
   fill pages "$entries"
-  sql -d pages -c 'vacuum analyze'
   start_server "$work/pages" "$(connection pages)"
   curl -fsS -o /dev/null -D "$work/head" "$page"
   tag=$(sed -n 's/^ETag: *\(.*\)\r$/\1/Ip' "$work/head")
@@ -307,13 +352,13 @@ measure_pages() {
   bare() { wrk_rate "http://127.0.0.1:$baseline_port/"; }
   warm_up hot
   warm_up bare
-  read -r here there by < <(in_turn hot bare)
+  in_turn hot bare
   row "cached feed page of 20, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(ratio "$by" 1)"
   same() { wrk_rate -H "If-None-Match: $tag" "$page"; }
   bare_same() { wrk_rate -H "If-None-Match: $tag" "http://127.0.0.1:$baseline_port/"; }
   warm_up same
   warm_up bare_same
-  read -r here there by < <(in_turn same bare_same)
+  in_turn same bare_same
   row "conditional GET, 304" "$here" "bare Kestrel, empty 304: $there" "$(ratio "$by" 1)"
   stop_baseline
 
@@ -322,42 +367,87 @@ measure_pages() {
   front() { wrk_rate "$address/"; }
   warm_up front
   warm_up bare
-  read -r here there by < <(in_turn front bare)
+  in_turn front bare
   row "front page of the site, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(ratio "$by" 1)"
   stop_baseline
 
-  # Pages beyond the cached window come from the database: the first of them compared with one near the end.
+  # Requests with If-Position are answered from the database: an early page compared with one near the end.
   first_cold=$(bench deep "$page" 6)
   deep=$(bench deep "$first_cold" "$((entries / 20 - 10))")
-  near() { wrk_rate "$first_cold"; }
-  far() { wrk_rate "$deep"; }
+  near() { wrk_rate -H 'If-Position: 0' "$first_cold"; }
+  far() { wrk_rate -H 'If-Position: 0' "$deep"; }
   warm_up near
-  read -r here there by < <(in_turn near far)
-  row "page near the end of a feed of $entries entries, requests a second" "$there" "first page beyond memory: $here" "$(ratio "$by" 1) × the time"
+  in_turn near far
+  row "page near the end of a feed of $entries entries, requests a second" "$there" "uncached seventh page: $here" "$(ratio "$by" 1) × the time"
   ps -o rss= -p "$server_pid" | awk '{ printf "| memory of the server after this | %d MB | budget: 400 MB | %.2f |\n", $1 / 1024, $1 / 1024 / 400 }'
   stop_server
 }
 
-# Readers of the whole site while news is published, on SQLite and with the documented 512 MB, compared with the cached front page alone.
+# Asks for the paths in a file in turn, as 250 readers: read_paths FILE
+read_paths() { PATHS=$1 wrk_rate -t1 -c16 -s "$root/deploy/mix.lua" "$address"; }
+
+# Partners poll their selections of news. The other server has the large network, unless the run is tiny.
+poll_selections() {
+  publish_until() { bench mix-partners "$address" "$folder/operator.key" "$1" >"$work/polled.paths"; }
+  polled() { read_paths "$work/polled.paths"; }
+  whole() { read_paths "$work/whole.paths"; }
+  ever_new() {
+    seq -f "/feeds/all.rss?region=Innlandet&tag=kaffe&tag=$RANDOM-%.0f" $((seconds * 5000)) >"$work/new.paths"
+    read_paths "$work/new.paths"
+  }
+  ever_new_on_other() { on_other ever_new; }
+  echo /feeds/all.rss >"$work/whole.paths"
+  publish_until "$(scaled 4000 1)"
+  warm_up polled
+  in_turn polled whole
+  row "200 selections polled in turn" "$here" "cached whole feed: $there" "$(ratio "$by" 1)"
+  [ -z "$tiny" ] || return 0
+  on_other publish_until 40000
+  seconds=$warming warm_up ever_new
+  seconds=$warming warm_up ever_new_on_other
+  in_turn ever_new ever_new_on_other
+  row "uncached selections a second, 40,000 updates" "$there" "4,000 updates: $here" "$(ratio "$by" 1) × the time"
+}
+
+# Readers of the whole site while news is published, and partners, on SQLite and with the documented 512 MB.
+# Each size has its own server: one that grows also gets faster, as .NET compiles its code.
 measure_mix() {
-  local had=0 size here there by
-  DOTNET_GCHeapHardLimit=0x20000000 NETWORK_TRUSTED_PROXIES=127.0.0.1/32 start_server "$work/mix"
+  local folder=$work/mix here there by
+  in_512_mb() { DOTNET_GCHeapHardLimit=0x20000000 NETWORK_TRUSTED_PROXIES=127.0.0.1/32 "$@"; }
   mixed() {
-    dotnet "$bench_program" mix-writer "$address" "$work/mix/operator.key" >&2 &
+    dotnet "$bench_program" mix-writer "$address" "$folder/operator.key" >&2 &
     local writer=$! status=0
-    PATHS="$work/paths" wrk -t1 -c16 -d"${seconds}s" --timeout 30s -s "$root/deploy/mix.lua" "$address" | awk '/Requests\/sec/ { print $2 }' || status=$?
+    read_paths "$folder.paths" || status=$?
     kill "$writer"
     wait "$writer" || true
     return "$status"
   }
+  grow() { # to a multiple of the usual size
+    bench mix "$address" "$folder/operator.key" "$1" >"$folder.paths"
+    seconds=$warming warm_up mixed
+  }
+  mixed_on_other() { on_other mixed; }
   cached() { wrk_rate "$address/"; }
-  for size in $(scaled '1 10' 1); do
-    bench mix "$address" "$work/mix/operator.key" "$had" "$size" >"$work/paths"
-    had=$size
-    seconds=30 warm_up mixed
-    read -r there here by < <(in_turn cached mixed)
-    row "mix of readers beside 5 writes a second, $size × the usual network" "${here:?}" "cached front page: $there" "$(ratio "$by" 1) × the time"
-  done
+  in_512_mb start_server "$folder"
+  grow 1
+  if [ -n "$against" ]; then
+    in_512_mb start_other
+    on_other grow 1
+    in_turn mixed mixed_on_other
+    row "mix of readers against another build, usual network" "$here" "the other build: $there" "$(ratio "$by" 1)"
+    stop_baseline
+    rm -r "$folder-other"
+  fi
+  if [ -z "$tiny" ]; then
+    against=$program in_512_mb start_other
+    on_other grow 10
+    in_turn mixed_on_other mixed
+    row "mix of readers beside 5 writes a second, 10 × the usual network" "$here" "usual network: $there" "$(ratio "$by" 1)"
+  fi
+  poll_selections
+  in_turn cached mixed
+  row "mix of readers beside 5 writes a second, 1 × the usual network" "$there" "cached front page: $here" "$(ratio "$by" 1) × the time"
+  [ -z "$baseline_pid" ] || stop_baseline
   stop_server
 }
 

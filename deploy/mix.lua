@@ -14,11 +14,3 @@ function request()
   position = position % #requests + 1
   return requests[position]
 end
-
-function done(summary)
-  local errors = summary.errors
-  if errors.status + errors.connect + errors.read + errors.write + errors.timeout > 0 then
-    io.stderr:write("Some pages were not served.\n")
-    os.exit(1)
-  end
-end

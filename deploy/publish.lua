@@ -20,13 +20,16 @@ function request()
   return wrk.format("POST", "/v1/updates", headers, body:format(unique))
 end
 
+local has_failed = false
+function response(status, _, problem)
+  if status >= 400 and not has_failed then
+    has_failed = true
+    io.stderr:write(problem, "\n")
+  end
+end
+
 -- Prints updates a second, and the median and the 99th percentile of the time for each, in ms.
 function done(summary, latency)
-  local errors = summary.errors
-  if errors.status + errors.connect + errors.read + errors.write + errors.timeout > 0 then
-    io.stderr:write("Some updates were not published.\n")
-    os.exit(1)
-  end
-  io.stderr:write(string.format("%.0f\t%.2f\t%.2f\n", summary.requests / summary.duration * 1e6,
+  io.write(string.format("%.0f\t%.2f\t%.2f\n", summary.requests / summary.duration * 1e6,
     latency:percentile(50) / 1000, latency:percentile(99) / 1000))
 end

@@ -29,7 +29,6 @@ internal static class Costs
         }
 
         await All(warm);
-        await meters.Analyze();
         await All(new(client, address, keys, meters, many));
         return 0;
     }

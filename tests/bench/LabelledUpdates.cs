@@ -30,8 +30,7 @@ internal static class LabelledUpdates
         INSERT INTO journal (position, stream, version, type, payload, role, at, hash)
           SELECT 1000000000 + n, 'feed/f:all', n, 'feed.entry_joined', '{}', 'operator', at, '' FROM seed;
         INSERT INTO search_document (number, kind, id, dated, texts, labels, terms) SELECT number, 'update', id, at, '[]', '{}', terms FROM seed;
-        DROP TABLE seed;
-        ANALYZE
+        DROP TABLE seed
         """;
 
     public static Task Fill(IDatabase database, int count) => database.Write(

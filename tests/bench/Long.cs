@@ -129,14 +129,6 @@ internal static class Long
         }
 
         await Write(database, "UPDATE journal_head SET position = @p0", [position]);
-        await database.Write<bool>(
-            async session =>
-            {
-                await session.Script("ANALYZE");
-                await session.Commit();
-                return true;
-            },
-            hasNoTimeLimit: true);
     }
 
     private const string Numbers = "WITH RECURSIVE n (i) AS (SELECT @p0 UNION ALL SELECT i + 1 FROM n WHERE i < @p1)";

@@ -27,13 +27,6 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
             (long)row.GetDecimal(4));
     }
 
-    /// <summary>Counts the rows of all tables, as PostgreSQL does every few minutes. Without it, a new database has bad query plans.</summary>
-    public async Task Analyze()
-    {
-        await using var command = _source.CreateCommand("VACUUM ANALYZE");
-        await command.ExecuteNonQueryAsync();
-    }
-
     public ValueTask DisposeAsync() => _source.DisposeAsync();
 
     /// <summary>The processor time in seconds, from <c>/proc</c>, including ended child processes.</summary>

@@ -32,8 +32,8 @@ internal sealed class NewsCosts(Costing costing, string body)
         var tag = (await costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null)).Tag!;
         await costing.Each("conditional request without a change (304)", _ => costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, tag, null));
         var older = await Older();
-        await costing.Each("read an older page of 20", _ => costing.Send(HttpMethod.Get, older, null, null, null));
-        await costing.Each("list updates of a centre, 20", _ => costing.Send(HttpMethod.Get, "/v1/updates?centre=kbt&limit=20", null, null, null));
+        await costing.Each("read an older page of 20, with a key", _ => costing.Send(HttpMethod.Get, older, "kbt", null, null));
+        await costing.Each("list updates of a centre, 20, with a key", _ => costing.Send(HttpMethod.Get, "/v1/updates?centre=kbt&limit=20", "kbt", null, null));
         await costing.Each("follow changes, 100", _ => costing.Send(HttpMethod.Get, "/v1/changes?limit=100", null, null, null));
         await costing.Each("withdraw it", i => Step(i, "kbt", HttpMethod.Post, "/withdraw", new { reason = "Flyttet" }));
         await costing.Each("register an organisation",

@@ -11,6 +11,8 @@ internal sealed partial class ReaderMix : IDisposable
 {
     private const int WritesASecond = 5;
     private const int Rounds = 3000;
+    private const int Selections = 200;
+    private const int Tags = 20;
 
     private static readonly int Centres = Scale.Of(65, tiny: 2);
     private static readonly int Offerings = Scale.Of(300, tiny: 2);
@@ -18,6 +20,7 @@ internal sealed partial class ReaderMix : IDisposable
     private static readonly int Updates = Scale.Of(3000, tiny: 2);
 
     private static readonly string[] popular = ["/", "/sentre", "/tilbud", "/nyheter", "/aktiviteter"];
+    private static readonly string[] regions = ["Innlandet", "Vestland", "Nordland", "Agder", "Troms", "Rogaland", "Telemark"];
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri"];
     private static readonly string[] words =
         ("håp mestring fellesskap tur kaffe samtale erfaring kurs gruppe ungdom arbeid bolig musikk maling trening middag frivillig kommune møte dugnad "
@@ -36,18 +39,34 @@ internal sealed partial class ReaderMix : IDisposable
         client.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllText(keyFile).Trim());
     }
 
-    /// <summary>Grows the network from one multiple of the usual size to another, and prints the paths.</summary>
-    public static async Task<int> Prepare(string address, string keyFile, string from, string to)
+    /// <summary>Grows the network to a multiple of the usual size, and prints the paths.</summary>
+    public static async Task<int> Prepare(string address, string keyFile, string multiple)
     {
         using ReaderMix mix = new(address, keyFile);
-        var (had, size) = (int.Parse(from, CultureInfo.InvariantCulture), int.Parse(to, CultureInfo.InvariantCulture));
+        var size = int.Parse(multiple, CultureInfo.InvariantCulture);
         Task Each(int usual, Func<int, Task> make) => Parallel.ForAsync(
-            had * usual, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 16 }, (number, _) => new(make(number)));
+            0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 32 }, (number, _) => new(make(number)));
         await Each(Centres, mix.Centre);
         await Each(Offerings, it => mix.Offering(it, it % (size * Centres)));
         await Each(Activities, it => mix.Activity(it, it % (size * Centres)));
         await Each(Updates, it => mix.Update(it, it % (size * Centres)));
         await Console.Out.WriteLineAsync(string.Join('\n', await mix.Paths()));
+        return 0;
+    }
+
+    /// <summary>Publishes updates until there are so many, and prints the paths of different selections of them.</summary>
+    public static async Task<int> PreparePartners(string address, string keyFile, string updates)
+    {
+        using ReaderMix mix = new(address, keyFile);
+        var feeds = await mix.client.GetFromJsonAsync<JsonElement>("/v1/feeds?limit=1");
+        var published = feeds.GetProperty("items")[0].GetProperty("entries").GetInt32();
+        await Parallel.ForAsync(
+            published, int.Parse(updates, CultureInfo.InvariantCulture), new ParallelOptions { MaxDegreeOfParallelism = 32 },
+            (number, _) => new(mix.Update(number, number % Centres)));
+
+        var places = regions.Take(Centres).Select(it => $"region={it}").Concat(towns.Select(it => $"place={Uri.EscapeDataString(it)}"));
+        var paths = places.SelectMany(_ => words[..Tags], (place, tag) => $"/feeds/all.rss?tag={Uri.EscapeDataString(tag)}&{place}");
+        await Console.Out.WriteLineAsync(string.Join('\n', paths.Take(Selections)));
         return 0;
     }
 
@@ -90,8 +109,8 @@ internal sealed partial class ReaderMix : IDisposable
     private async Task Centre(int number)
     {
         var contact = new { address = $"Storgata 1, {TownOf(number)}", telephone = number % 5 == 4 ? null : "62 50 00 11" };
-        await Send(
-            HttpMethod.Put, $"/v1/centres/{IdOf(number)}", new { kind = "local", name = IdOf(number), place = TownOf(number), contact }, "If-None-Match");
+        var profile = new { kind = "local", name = IdOf(number), place = TownOf(number), region = regions[number % regions.Length], contact };
+        await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}", profile, "If-None-Match");
         var times = new[] { new { days = weekdays, starts = "09:00", ends = number % 3 == 0 ? "22:00" : "15:30" } };
         await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}/hours", new { times, visits = "walk-in", @checked = today }, "If-None-Match");
     }
@@ -114,8 +133,10 @@ internal sealed partial class ReaderMix : IDisposable
         await Send(HttpMethod.Post, $"/v1/activities/{made.GetProperty("id")}/open", new { }, "If-Match");
     }
 
-    private Task<JsonElement> Update(int number, int centre) =>
-        Send(HttpMethod.Post, "/v1/updates", new { owner = IdOf(centre), publish = true, texts = Texts(number, 130) });
+    private Task<JsonElement> Update(int number, int centre) => Send(HttpMethod.Post, "/v1/updates", new
+    {
+        owner = IdOf(centre), publish = true, texts = Texts(number, 130), tags = new[] { words[number / Centres % Tags] },
+    });
 
     private async Task<JsonElement> Send(HttpMethod method, string path, object body, string? condition = null)
     {

@@ -85,9 +85,10 @@ internal static class Searches
             }, hasNoTimeLimit: true);
         }
 
-        await Script(storage, isSqlite
-            ? "INSERT INTO search_index (search_index) VALUES ('optimize'); INSERT INTO plain (plain) VALUES ('optimize'); ANALYZE"
-            : "CREATE INDEX search_index ON search_document USING gin (vector) WITH (gin_pending_list_limit = 256); CREATE INDEX plain_index ON plain USING gin (vector); ANALYZE");
+        if (!isSqlite)
+        {
+            await Script(storage, "CREATE INDEX search_index ON search_document USING gin (vector) WITH (gin_pending_list_limit = 256); CREATE INDEX plain_index ON plain USING gin (vector)");
+        }
     }
 
     private static (string Title, string Text, string Terms) Thing(ZipfWords words, int number)

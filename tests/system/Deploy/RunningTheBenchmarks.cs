@@ -53,7 +53,7 @@ public partial class RunningTheBenchmarks
         await using var run = Server.Script("bench.sh", ["--tiny", .. modes], environment);
 
         var code = await run.Ended(patience);
-        Assert.True(code == 0, $"It failed after {run.Output.Split('\n')[^1]}: {string.Join(' ', run.Errors.Split('\n').TakeLast(8))}");
+        Assert.True(code == 0, $"It failed after {run.Output.Split('\n')[^1]}: {run.Errors}");
         Assert.All(modes, mode => Assert.Contains($"\n| {lastRows[mode]}", run.Output, StringComparison.Ordinal));
         var rows = run.Output.Split('\n').Where(it => it.StartsWith("| ", StringComparison.Ordinal) && !Heading().IsMatch(it));
         Assert.All(rows, row => Assert.Matches("^ -?[0-9]", row.Split('|')[2]));
