@@ -9,7 +9,7 @@ usage() {
 bash deploy/restore.sh --from BACKUP --data FOLDER [--database "Host=…"] [--replace-journal-key]
 bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…" --scratch-database NAME]
 
-  --from      the folder of the backup
+  --from      the folder of the backup, or that of the nightly backups for the newest whole one
   --data      the new data folder: empty, except for journal.key, keys.secret, operator.key, anchors.log and
               erased.log, which may be there
   --database  for a backup of PostgreSQL: an empty database, or the name of a new one; better in NETWORK_DATABASE
@@ -24,7 +24,7 @@ bash deploy/restore.sh --try --from BACKUPS --data FOLDER [--database "Host=…"
               with --try on PostgreSQL: an empty database for the copy
 
 Every file is compared with the manifest, and the event log is verified, before a server can start on it.
-The next start begins a new epoch, so clients that follow changes have to resync. It also erases again what
+The next start begins a new epoch, so clients that follow changes have to resync. It also takes away again what
 erased.log lists: put the newest one that you have into the data folder.
 TEXT
 }

@@ -6,8 +6,10 @@ using NetworkBackend.Generators;
 using NetworkBackend.Monitoring;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Audit;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.UnsavedTexts;
 using Orleans.Configuration;
 
@@ -23,6 +25,8 @@ internal static partial class GrainServices
         services.TryAddSingleton(StatusTimeLimit.Usual);
         services.AddOptions<SiloOptions>().PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
+        services.AddSingleton(typeof(RemovalLog<,>));
+        services.TryAddSingleton(ClockLimits.Usual);
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
         services.AddSingleton<IHouseSource>(it => it.GetRequiredService<AgendaSourcesCopy>());
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
@@ -32,6 +36,8 @@ internal static partial class GrainServices
         AddErasable(services);
         AddExports(services);
         AddConcepts(services);
+        AddRemovals(services);
+        AddEditedTexts(services);
         return services;
     }
 
@@ -49,6 +55,18 @@ internal static partial class GrainServices
 
     [ForEachImplementation(typeof(IAggregateDefinition<,>), nameof(AddConcept))]
     private static partial void AddConcepts(IServiceCollection services);
+
+    [ForEachImplementation(typeof(IRemovals<,>), nameof(AddRemovals))]
+    private static partial void AddRemovals(IServiceCollection services);
+
+    [ForEachImplementation(typeof(IEditedTexts<,>), nameof(AddEditedTexts))]
+    private static partial void AddEditedTexts(IServiceCollection services);
+
+    private static void AddRemovals<T, TState, TEvent>(IServiceCollection services) where T : class, IRemovals<TState, TEvent> =>
+        services.AddSingleton<IRemovals<TState, TEvent>, T>();
+
+    private static void AddEditedTexts<T, TState, TEvent>(IServiceCollection services) where T : class, IEditedTexts<TState, TEvent> =>
+        services.AddSingleton<IEditedTexts<TState, TEvent>, T>();
 
     private static void AddSingleton<T>(IServiceCollection services) where T : class => services.AddSingleton<T>();
 

@@ -59,7 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warn }
             exp_annotations:
-              summary: "The last backup was made more than eight days ago."
+              summary: "The last backup was made more than two days ago."
               runbook: docs/operate/runbook.md#the-last-backup-is-old
 
   - name: one process, at an address of its own, that is ready, while many drafts are written and none is published

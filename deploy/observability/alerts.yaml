@@ -125,13 +125,34 @@ groups:
         annotations:
           summary: "Less than a tenth, and less than 2 GiB, of the disk with the data folder of {{ $labels.host_name }} is free."
           runbook: docs/operate/runbook.md#the-disk-is-full
-      # Set the time to a little more than the interval of your backups. There is no alert before the first backup, or if another program makes them.
+      - alert: DiskFull
+        expr: max by (host_name) (network_disk_full) > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.host_name }} cannot write, because its disk or that of the database is full."
+          runbook: docs/operate/runbook.md#the-disk-is-full
+      - alert: ClockDoubted
+        expr: max by (host_name) (network_clock_doubted) > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "The clock of {{ $labels.host_name }} has jumped ahead. Within a day, the server trusts it and deletes by it."
+          runbook: docs/operate/runbook.md#the-clock-is-wrong
+      # Neither alert for backups fires after the operator has declared at /drift that they are made elsewhere.
+      - alert: BackupMissing
+        expr: max(network_backup_missing) > 0
+        for: 1h
+        labels: { severity: warn }
+        annotations:
+          summary: "No backup has ever been made."
+          runbook: docs/operate/runbook.md#the-last-backup-is-old
       - alert: BackupOld
-        expr: min(network_backup_age_seconds) > 8 * 24 * 3600
+        expr: min(network_backup_age_seconds) > 2 * 24 * 3600
         for: 10m
         labels: { severity: warn }
         annotations:
-          summary: "The last backup was made more than eight days ago."
+          summary: "The last backup was made more than two days ago."
           runbook: docs/operate/runbook.md#the-last-backup-is-old
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600

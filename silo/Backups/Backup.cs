@@ -10,6 +10,9 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Makes a backup while servers run. The folder gets its name only when it is complete.</summary>
 internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets secrets, TimeProvider clock)
 {
+    /// <summary>Ends the name of a copy whose event log is not intact.</summary>
+    public const string DamagedSuffix = ".damaged";
+
     /// <exception cref="StartRefusedException">The backup failed, and its incomplete folder was deleted.</exception>
     public async Task Make(string folder, bool withSecrets, Action<string> say, CancellationToken cancellation)
     {
@@ -29,6 +32,13 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
             say(withSecrets
                 ? "It contains journal.key and keys.secret. Anybody who has them can forge the event log: store the backup where nobody else can read it."
                 : "It does not contain journal.key and keys.secret, and cannot be restored without them: store a copy of both in another place.");
+        }
+        catch (StartRefusedException error) when (error.InnerException is InvalidDataException && !Path.Exists(whole + DamagedSuffix))
+        {
+            // It has all that was written since the last whole backup.
+            Durable.Move(part, whole + DamagedSuffix);
+            throw new StartRefusedException(
+                $"The event log in the copy is not intact, so it is no backup. It is kept as '{whole}{DamagedSuffix}': run --verify.", error);
         }
         catch
         {

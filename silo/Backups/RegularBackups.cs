@@ -26,7 +26,20 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
         }
 
         var name = NameAt(clock.GetUtcNow());
-        await backup.Make(Path.Combine(folder, name), withSecrets, say, cancellation);
+        try
+        {
+            await backup.Make(Path.Combine(folder, name), withSecrets, say, cancellation);
+        }
+        finally
+        {
+            // A damaged copy is worth keeping only until there is a newer one of any kind.
+            var all = Newest([.. Folders(folder, Complete()), .. Folders(folder, Damaged())], name + Backup.DamagedSuffix);
+            foreach (var old in all.Skip(1).Where(it => Damaged().IsMatch(it.Name)))
+            {
+                old.Delete(recursive: true);
+            }
+        }
+
         foreach (var old in Newest(Folders(folder, Complete()), name).Skip(kept))
         {
             old.Delete(recursive: true);
@@ -37,6 +50,32 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
     /// <summary>The path of the newest backup in a folder, also if its files are damaged; null if there is none.</summary>
     public static string? NewestIn(string folder, DateTimeOffset now) =>
         Directory.Exists(folder) ? Newest(Folders(folder, Complete()), NameAt(now)).FirstOrDefault()?.FullName : null;
+
+    /// <summary>The folder itself if it is a backup or has none, and otherwise the newest whole backup in it.</summary>
+    /// <exception cref="StartRefusedException">None of its backups is whole.</exception>
+    public static async Task<string> Choose(string folder, DateTimeOffset now, Action<string> say, CancellationToken cancellation)
+    {
+        if (File.Exists(Path.Combine(folder, Manifest.Name)) || NewestIn(folder, now) is null)
+        {
+            return folder;
+        }
+
+        foreach (var backup in Newest(Folders(folder, Complete()), NameAt(now)).Select(it => it.FullName))
+        {
+            try
+            {
+                await Manifest.Read(backup).Compare(backup, cancellation);
+                say($"The newest whole backup is {backup}");
+                return backup;
+            }
+            catch (StartRefusedException damaged)
+            {
+                say($"Skipped a backup. {damaged.Message}");
+            }
+        }
+
+        throw new StartRefusedException($"None of the backups in '{folder}' is whole: fetch one from your other copy.");
+    }
 
     private static string NameAt(DateTimeOffset time) => time.ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
 
@@ -65,4 +104,7 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
 
     [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]part-[0-9a-f]+$", RegexOptions.CultureInvariant)]
     private static partial Regex Interrupted();
+
+    [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]damaged$", RegexOptions.CultureInvariant)]
+    private static partial Regex Damaged();
 }

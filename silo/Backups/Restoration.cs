@@ -1,3 +1,4 @@
+using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
 
 namespace NetworkBackend.Silo.Backups;
@@ -5,13 +6,14 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Restores a backup into an empty database and data folder.</summary>
 internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Secrets secrets)
 {
-    /// <param name="backup">The folder of the backup.</param>
+    /// <param name="backup">The folder of the backup, or that of the regular ones.</param>
     /// <param name="isKeyLost">True if the journal key is lost, so that the event log cannot be verified before the key is replaced.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
     public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
     {
+        backup = await RegularBackups.Choose(backup, ProcessClock.Current.GetUtcNow(), say, cancellation);
         var manifest = Manifest.Read(backup);
         if (manifest.Database != copy.Kind)
         {
@@ -34,7 +36,7 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
             $"Restored the state of {manifest.Began:O}: {manifest.Journal.Events} events, up to position {manifest.Journal.Position}."));
         say("The next start begins a new epoch automatically, and clients that follow changes have to resync.");
         say(hasErasures
-            ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists."
+            ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists, and repeats its revocations, withdrawals and cancellations."
             : $"People and texts that were erased after the backup are back. If you have the newest {DataFiles.Erased}, put it into '{options.DataFolder}' before you start the server, and they are erased again.");
         if (!arrival.HasKeysSecret)
         {

@@ -104,7 +104,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     {
         if (!await JournalVerification.Run(options with { DataFolder = folder, JournalKey = key, IsCopy = true }, say, cancellation))
         {
-            throw new StartRefusedException("The event log in the copy is not intact, so the copy was discarded.");
+            throw new StartRefusedException("The event log in the copy is not intact, so the copy was discarded.", new InvalidDataException());
         }
     }
 }

@@ -9,13 +9,13 @@ namespace NetworkBackend.Silo.Hosting;
 /// </summary>
 internal sealed class FirstStart(
     IGrainFactory grains, FirstOperator firstOperator, DemoNetwork demo, SetUpLock setUpLock, Identities identities, RepeatedErasures erasures,
-    DemoLeader demoLeader, StartRetry retry, SiloSettings settings)
+    RepeatedRemovals removals, ClockService clock, DemoLeader demoLeader, StartRetry retry, SiloSettings settings)
 {
     /// <summary>Delivers the outbox and missed deadlines of an earlier process.</summary>
     /// <returns>True if the demo network has to be loaded.</returns>
     public async Task<bool> Resume(CancellationToken cancellation)
     {
-        await Run([identities.Rehash, erasures.Record, grains.Courier.Start, grains.Alarm.Start], cancellation);
+        await Run([identities.Rehash, erasures.Record, removals.Record, clock.Begin, grains.Courier.Start, grains.Alarm.Start], cancellation);
         return settings.DemoFile is not null && !await retry.Run(firstOperator.IsIssued, cancellation);
     }
 

@@ -1,7 +1,9 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.UnsavedTexts;
 
@@ -12,7 +14,7 @@ namespace NetworkBackend.Silo.Hosting;
 /// Every silo looks twice a day; deleting twice is harmless.
 /// </summary>
 internal sealed partial class ForgottenTexts(
-    StorageStart start, IEventStore store, TimeProvider clock, ILogger<ForgottenTexts> log) : BackgroundService
+    StorageStart start, IEventStore store, TimeProvider clock, ClockWatch clockWatch, ILogger<ForgottenTexts> log) : BackgroundService
 {
     /// <summary>With the time between two looks, less than the 30 days that people are told.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(29);
@@ -25,16 +27,21 @@ internal sealed partial class ForgottenTexts(
     /// <summary>Deletes the texts that are due.</summary>
     public async Task Delete(CancellationToken cancellation)
     {
+        if (!await clockWatch.Check(cancellation))
+        {
+            return;
+        }
+
         var now = clock.GetUtcNow();
         var uploads = Guid.CreateVersion7(now - uploading).ToString("N")[..12]; // the time; later ones are higher
         await store.Write(
-            [
+            RemovalRows.Unlogged([
                 Statement.Of($"DELETE FROM unsaved_text WHERE at < {now - kept}"),
                 RecentErasures.ForgetOld(now),
                 Statement.Of($"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)")
                     with { Erases = true },
                 Statement.Of($"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"),
-            ],
+            ]),
             now, cancellation);
     }
 

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Persons;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -15,7 +16,8 @@ namespace NetworkBackend.Silo.Hosting;
 /// harmless.
 /// </summary>
 internal sealed partial class FormerColleagues(
-    StorageStart start, IDatabase database, IGrainFactory grains, TimeProvider clock, ILogger<FormerColleagues> log) : BackgroundService
+    StorageStart start, IDatabase database, IGrainFactory grains, TimeProvider clock, ClockWatch clockWatch, ILogger<FormerColleagues> log)
+    : BackgroundService
 {
     /// <summary>Long enough to notice a role that was ended by mistake, and to finish what the person had begun.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(30);
@@ -25,11 +27,16 @@ internal sealed partial class FormerColleagues(
     /// <summary>Erases those who are due. One who cannot be erased does not delay the others.</summary>
     public async Task Erase(CancellationToken cancellation)
     {
+        if (!await clockWatch.Check(cancellation))
+        {
+            return;
+        }
+
         foreach (var person in await Due(cancellation))
         {
             try
             {
-                await grains.Person(person).Erase(new(Caller.System, $"unneeded/{person}", ""), cancellation);
+                await grains.Person(person).Erase(new(Caller.System, $"unneeded/{person}", "") { IsExpiry = true }, cancellation);
             }
             catch (Exception error) when (IsOutage(error))
             {

@@ -114,10 +114,11 @@ public static class NetworkSilo
             .AddSingleton<DemoFiles>().AddSingleton<SetUpLock>().AddSingleton<StartRetry>()
             .AddSingleton<DemoConsultations>().AddSingleton<DemoActivities>().AddSingleton<DemoOfferings>()
             .AddSingleton<DemoUpdates>().AddSingleton<DemoLeader>()
-            .AddSingleton<RepeatedErasures>().AddSingleton<FirstStart>();
+            .AddSingleton<RepeatedErasures>().AddSingleton<RepeatedRemovals>().AddSingleton<FirstStart>();
         builder.Services.AddHostedService<ClaimWatch>().AddHostedService<SecretsWatch>().AddSingleton<FormerColleagues>()
             .AddHostedService(it => it.GetRequiredService<FormerColleagues>()).AddHostedService<DiskWatch>()
             .AddSingleton<ForgottenTexts>().AddHostedService(it => it.GetRequiredService<ForgottenTexts>());
+        builder.Services.AddSingleton<ClockService>().AddHostedService(it => it.GetRequiredService<ClockService>());
         OrleansHosting.Use(builder, settings.Cluster);
     }
 

@@ -3,6 +3,7 @@ using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Storage;
 
@@ -38,8 +39,8 @@ internal sealed class BacklogMetrics(
             var unanchored = await database.Read(Statement.Of($"SELECT at FROM journal WHERE position = {next}"), row => row.TimeOrNull("at"), cancellation);
             signals.ReportUnanchored(Since(unanchored.FirstOrDefault()));
             var unheard = await database.Read(
-                Statement.Of($"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout) ORDER BY seq LIMIT 1"), row => row.TimeOrNull("at"),
-                cancellation);
+                Statement.Of($"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"),
+                row => row.TimeOrNull("at"), cancellation);
             signals.ReportWebhookBacklog(Since(unheard.FirstOrDefault()));
         }
         catch (Exception error) when (error is StorageException or IOException)
@@ -52,6 +53,7 @@ internal sealed class BacklogMetrics(
     {
         try
         {
+            upkeep.Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation);
             upkeep.LastBackup = await BackupNote.Made.Read(database, cancellation);
         }
         catch (StorageException)

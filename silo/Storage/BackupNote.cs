@@ -1,4 +1,6 @@
 using System.Globalization;
+using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Installations;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 
@@ -7,18 +9,33 @@ namespace NetworkBackend.Silo.Storage;
 /// <summary>Stores when something was last done with backups, so that every server on the database can report it.</summary>
 internal sealed class BackupNote(string name)
 {
+    /// <summary>A nightly backup may fail once.</summary>
+    private static readonly TimeSpan longestRecent = TimeSpan.FromDays(2);
+
     /// <summary>When the last complete backup began.</summary>
     public static BackupNote Made { get; } = new("backup");
 
     /// <summary>When a trial restore last succeeded.</summary>
     public static BackupNote Tried { get; } = new("restore-trial");
 
+    public static async Task<BackupState> State(IDatabase database, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (await new BackupNote(MaintenanceGrain.BackupsElsewhere).Read(database, cancellation) is not null)
+        {
+            return BackupState.Elsewhere;
+        }
+
+        return await Made.Read(database, cancellation) switch
+        {
+            null => BackupState.Missing,
+            { } last when (now - last).Duration() > longestRecent => BackupState.Old,
+            _ => BackupState.Recent,
+        };
+    }
+
     public Task Write(IDatabase database, DateTimeOffset time) => database.Write(async session =>
     {
-        await session.Execute($"""
-            INSERT INTO installation (name, value) VALUES ({name}, {time.ToString("O", CultureInfo.InvariantCulture)})
-            ON CONFLICT (name) DO UPDATE SET value = excluded.value
-            """);
+        await session.Execute([InstallationTimes.Set(name, time)]);
         await session.Commit();
         return true;
     });

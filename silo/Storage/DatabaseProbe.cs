@@ -5,9 +5,11 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Reads what operators see of the database: never its host, name or user.</summary>
-internal sealed class DatabaseProbe(IDatabase database, TimeProvider clock) : IDatabaseProbe
+internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkeep, TimeProvider clock) : IDatabaseProbe
 {
     public DatabaseEngine Engine => database.Dialect == "sqlite" ? DatabaseEngine.Sqlite : DatabaseEngine.Postgres;
+
+    public DiskStatus Disk => upkeep.DiskStatus();
 
     /// <summary>Distributions append their own name to PostgreSQL's version.</summary>
     private Statement VersionAndSize => Engine == DatabaseEngine.Sqlite
@@ -28,6 +30,9 @@ internal sealed class DatabaseProbe(IDatabase database, TimeProvider clock) : ID
         var roundTrip = clock.GetElapsedTime(began);
         var lastTrial = await BackupNote.Tried.Read(database, cancellation);
         var erasures = Engine == DatabaseEngine.Postgres ? await ErasureProgress.Backlog(database, cancellation) : null;
-        return new(version, bytes, roundTrip, await Outbox(database, cancellation), lastBackup, lastTrial, erasures);
+        return new(version, bytes, roundTrip, await Outbox(database, cancellation), lastBackup, lastTrial, erasures)
+        {
+            Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation),
+        };
     }
 }

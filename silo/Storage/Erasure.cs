@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage;
@@ -16,11 +17,16 @@ internal sealed record Erasure(long Number, string Kind, string Owner, string Id
     public const string Picture = "picture";
     public const string File = "file";
 
+    /// <summary>Stands for an empty owner in <c>erased.log</c>.</summary>
+    public const string NoOwner = "-";
+
     /// <summary>A text that was deleted without a redaction, because another one replaced it.</summary>
     public const string Replaced = "replaced";
 
     /// <summary>What a participant wrote, by the name of its column.</summary>
     public static ImmutableArray<string> Notes { get; } = ["note", "food", "overnight", "transport"];
+
+    public string Line => string.Create(CultureInfo.InvariantCulture, $"{Number} {Kind} {(Owner.Length == 0 ? NoOwner : Owner)} {Id}");
 
     public static Erasure Of(IRow row) => new(row.Long("number"), row.Text("kind"), row.Text("owner"), row.Text("id"));
 }

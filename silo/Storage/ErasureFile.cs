@@ -4,26 +4,27 @@ using System.Text;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// <c>erased.log</c>: a line for each erasure with number, kind, owner and id. It has no names and no texts. A crash can leave an incomplete line at the end,
-/// which is ignored.
+/// <c>erased.log</c>: a line for each erasure with number, kind, owner and id, and one for each <see cref="LoggedRemoval"/>.
+/// It has no names and no texts. A crash can leave an incomplete line at the end, which is ignored.
 /// </summary>
 internal sealed class ErasureFile(string file)
 {
-    private const string NoOwner = "-";
-
     public bool IsThere => File.Exists(file);
 
     /// <summary>All erasures in the file, oldest first.</summary>
-    public IEnumerable<Erasure> All() => IsThere ? File.ReadLines(file, Encoding.ASCII).Select(Parse).OfType<Erasure>() : [];
+    public IEnumerable<Erasure> All() => Lines().Select(Parse).OfType<Erasure>();
+
+    /// <summary>All removals in the file, and their reversals.</summary>
+    public IEnumerable<LoggedRemoval> Removals() => Lines().Select(LoggedRemoval.Parse).OfType<LoggedRemoval>();
 
     /// <summary>Adds lines and syncs them to disk. Creates the file, also without any lines.</summary>
-    public void Append(IReadOnlyCollection<Erasure> erasures)
+    public void Append(IEnumerable<string> lines)
     {
         using var stream = PrivateFile.Open(file, FileMode.OpenOrCreate, FileShare.Read);
         var isNew = stream.Length == 0;
         stream.Seek(0, SeekOrigin.End);
-        var lines = erasures.Select(it => string.Create(CultureInfo.InvariantCulture, $"{it.Number} {it.Kind} {(it.Owner.Length == 0 ? NoOwner : it.Owner)} {it.Id}\n"));
-        stream.Write(Encoding.ASCII.GetBytes($"{(EndsWithinALine(stream) ? "\n" : "")}{string.Concat(lines)}"));
+        var text = string.Concat(lines.Select(it => $"{it}\n"));
+        stream.Write(Encoding.ASCII.GetBytes($"{(EndsWithinALine(stream) ? "\n" : "")}{text}"));
         stream.Flush(flushToDisk: true);
         if (isNew)
         {
@@ -36,9 +37,11 @@ internal sealed class ErasureFile(string file)
     {
         if (IsThere)
         {
-            new ErasureFile(other).Append([.. All()]);
+            new ErasureFile(other).Append(Lines());
         }
     }
+
+    private IEnumerable<string> Lines() => IsThere ? File.ReadLines(file, Encoding.ASCII) : [];
 
     private static bool EndsWithinALine(FileStream stream)
     {
@@ -52,8 +55,8 @@ internal sealed class ErasureFile(string file)
     }
 
     private static Erasure? Parse(string line) =>
-        line.Split(' ') is [var number, var kind, var owner, { Length: > 0 } id]
+        line.Split(' ') is [var number, not LoggedRemoval.Kind and var kind, var owner, { Length: > 0 } id]
             && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var order)
-            ? new(order, kind, owner == NoOwner ? "" : owner, id)
+            ? new(order, kind, owner == Erasure.NoOwner ? "" : owner, id)
             : null;
 }

@@ -8,8 +8,8 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
-/// Copies the table <c>erasure</c> to <c>erased.log</c> in the data folder, which survives the loss of the database: at once after an erasure of this process,
-/// and every minute for those of other silos. Each silo therefore has all of them.
+/// Copies the tables <c>erasure</c> and <c>removal</c> to <c>erased.log</c> in the data folder, which survives the loss of the database:
+/// at once after those of this process, and every minute for those of other silos. Each silo therefore has all of them.
 /// </summary>
 internal sealed partial class ErasureLog(StorageOptions options, StorageStart start, IDatabase database, TimeProvider clock, ILogger<ErasureLog> log)
     : BackgroundService
@@ -19,6 +19,8 @@ internal sealed partial class ErasureLog(StorageOptions options, StorageStart st
     private readonly Channel<bool> due = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
     private long? last;
+    private long? lastRemoval;
+    private readonly SemaphoreSlim writing = new(1);
 
     /// <summary>Called after something was erased.</summary>
     public void Due() => due.Writer.TryWrite(true);
@@ -26,18 +28,39 @@ internal sealed partial class ErasureLog(StorageOptions options, StorageStart st
     /// <summary>Adds the erasures that the file lacks.</summary>
     public async Task Write(CancellationToken cancellation)
     {
+        await writing.WaitAsync(cancellation);
+        try
+        {
+            await AppendNew(cancellation);
+        }
+        finally
+        {
+            writing.Release();
+        }
+    }
+
+    private async Task AppendNew(CancellationToken cancellation)
+    {
         // Also without any erasure, so that a missing file shows that somebody has left it behind.
         if (!file.IsThere)
         {
             file.Append([]);
             last = 0;
+            lastRemoval = 0;
         }
 
         last ??= file.All().Select(it => it.Number).DefaultIfEmpty().Max();
         while (await Next(last.Value, cancellation) is [.., var newest] some)
         {
-            file.Append(some);
+            file.Append(some.Select(it => it.Line));
             last = newest.Number;
+        }
+
+        lastRemoval ??= file.Removals().Select(it => it.Number).DefaultIfEmpty().Max();
+        while (await NextRemovals(lastRemoval.Value, cancellation) is [.., var newest] some)
+        {
+            file.Append(some.Select(it => it.Line));
+            lastRemoval = newest.Number;
         }
     }
 
@@ -53,6 +76,7 @@ internal sealed partial class ErasureLog(StorageOptions options, StorageStart st
             catch (Exception error) when (error is StorageException or IOException or UnauthorizedAccessException)
             {
                 last = null;
+                lastRemoval = null;
                 NotWritten(error);
             }
 
@@ -67,7 +91,12 @@ internal sealed partial class ErasureLog(StorageOptions options, StorageStart st
     }
 
     private async Task<IReadOnlyList<Erasure>> Next(long after, CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE number > {after} ORDER BY number LIMIT {(long)Page}"), Erasure.Of, cancellation);
+        Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE number > {after} AND unlogged <> number ORDER BY number LIMIT {(long)Page}"),
+        Erasure.Of, cancellation);
+
+    private async Task<IReadOnlyList<LoggedRemoval>> NextRemovals(long after, CancellationToken cancellation) => await database.Read(
+        Statement.Of($"SELECT number, stream, step, reversed FROM removal WHERE number > {after} ORDER BY number LIMIT {(long)Page}"),
+        LoggedRemoval.Of, cancellation);
 
     [LoggerMessage(LogLevel.Error, "erased.log could not be written. Check the database and the data folder")]
     private partial void NotWritten(Exception error);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Databases;
@@ -6,7 +7,8 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>The event log, on both databases.</summary>
-internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBytes erased) : IEventStore
+internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBytes erased, ErasureLog log, MaintenanceMetrics upkeep)
+    : IEventStore
 {
     private const int HashesAtOnce = 100;
 
@@ -36,12 +38,21 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
 
             return result;
         }
+        catch (StorageException error) when (error.IsFull)
+        {
+            upkeep.NoteFullDisk();
+            throw;
+        }
         finally
         {
             // Also if the outcome is unknown.
             if (request.Personal.Any(it => it.Erases))
             {
                 erased.Due();
+            }
+            else if (request.Personal.Any(it => it.LogsRemoval))
+            {
+                log.Due();
             }
         }
     }

@@ -1,14 +1,22 @@
 using System.Diagnostics.Metrics;
+using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Storage;
 
-/// <summary>Measures disk space and the age of the last backup.</summary>
+/// <summary>Measures disk space, backups and the doubt in the clock.</summary>
 internal sealed class MaintenanceMetrics : IDisposable
 {
+    /// <summary>In bytes, enough for years of a national network. A small volume that only has the anchors may have less, so the share counts, too.</summary>
+    private const long Little = 2L * 1024 * 1024 * 1024;
+    private const double LittleOfAll = 0.1;
+    private const long Nothing = 1024 * 1024;
+    private static readonly TimeSpan fullFor = TimeSpan.FromMinutes(5);
+
     private readonly Meter _meter = new(Diagnostics.Name);
     private readonly string _folder;
     private readonly TimeProvider _clock;
+    private long? _refused;
 
     public MaintenanceMetrics(StorageOptions options, TimeProvider clock)
     {
@@ -16,10 +24,38 @@ internal sealed class MaintenanceMetrics : IDisposable
         _meter.CreateObservableGauge<long>("network.disk.free", () => Bytes(it => it.Free), "By", "Free space on the disk with the data folder.");
         _meter.CreateObservableGauge<long>("network.disk.size", () => Bytes(it => it.Size), "By", "The size of the disk with the data folder.");
         _meter.CreateObservableGauge<double>("network.backup.age", Age, "s", "Time since the last backup of the database began.");
+        _meter.CreateObservableGauge<int>(
+            "network.backup.missing", () => Backups is { } known ? Flag(known == BackupState.Missing) : [],
+            "{flag}", "1 if there is no backup, and the operator has not declared that they are made elsewhere.");
+        _meter.CreateObservableGauge<int>(
+            "network.disk.full", () => Flag(DiskStatus().State == DiskState.Full), "{flag}", "1 if there is no room to write.");
+        _meter.CreateObservableGauge<int>(
+            "network.clock.doubted", () => Flag(IsClockDoubted), "{flag}", "1 while deadlines wait, because the clock has jumped ahead.");
     }
 
     /// <summary>When the last backup began; null if it is unknown.</summary>
     public DateTimeOffset? LastBackup { get; set; }
+
+    /// <summary>Null until it is known.</summary>
+    public BackupState? Backups { get; set; }
+
+    public bool IsClockDoubted { get; set; }
+
+    /// <summary>Called when the database refuses a write for lack of room. PostgreSQL's disk can be seen in no other way.</summary>
+    public void NoteFullDisk() => _refused = _clock.GetTimestamp();
+
+    public DiskStatus DiskStatus()
+    {
+        var disk = Disk();
+        var state = disk switch
+        {
+            _ when _refused is { } refused && _clock.GetElapsedTime(refused) < fullFor => DiskState.Full,
+            { Size: > 0, Free: < Nothing } => DiskState.Full,
+            { Free: < Little and var free, Size: var size } when free < LittleOfAll * size => DiskState.Low,
+            _ => DiskState.Sufficient,
+        };
+        return new(state, disk?.Free);
+    }
 
     /// <summary>Free space and size of the disk with the data folder, in bytes; null if they are unknown.</summary>
     public (long Free, long Size)? Disk()
@@ -39,5 +75,9 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     private IEnumerable<Measurement<long>> Bytes(Func<(long Free, long Size), long> which) => Disk() is { } disk ? [new(which(disk))] : [];
 
-    private IEnumerable<Measurement<double>> Age() => LastBackup is { } last ? [new(Math.Max(0, (_clock.GetUtcNow() - last).TotalSeconds))] : [];
+    private static IEnumerable<Measurement<int>> Flag(bool isSet) => [new(isSet ? 1 : 0)];
+
+    /// <summary>A time from a wrong clock must not look recent until it has come.</summary>
+    private IEnumerable<Measurement<double>> Age() =>
+        LastBackup is { } last && Backups != BackupState.Elsewhere ? [new((_clock.GetUtcNow() - last).Duration().TotalSeconds)] : [];
 }

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Monitoring;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Chain;
@@ -37,6 +38,8 @@ internal static class StorageServices
             .AddSingleton<IDatabaseProbe, DatabaseProbe>()
             .AddSingleton<RestoreDue>()
             .AddSingleton<RestoreErasures>()
+            .AddSingleton<LastRestore>()
+            .AddSingleton<RestoreRecord>()
             .AddSingleton<Restore>()
             .AddSingleton<StorageStart>()
             .AddSingleton<CommitQueue>()

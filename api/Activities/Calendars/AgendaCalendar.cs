@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
@@ -51,7 +52,10 @@ internal static class AgendaCalendar
 
         var found = await Occurrences(AgendaSelection.Of(filter.Selection, at.Today), at.Today, grains, http.RequestAborted);
         var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
-        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh);
+        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
+        {
+            Restored = await RestoreTime.Of(http),
+        };
         return found.Length > MostEntries
             ? tooLarge
             : PreparedResponse.Of(CalendarFile.Of(head, found.Select(it => EntryOf(it, at))), CalendarEndpoints.MediaType);

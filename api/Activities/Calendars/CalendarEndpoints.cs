@@ -107,7 +107,7 @@ internal sealed class CalendarEndpoints : IEndpoints
         Func<ActivityView, string, CalendarEntry>? entry = null)
     {
         var content = CalendarFile.Of(
-            new(name, language.Source, language.Words.Language, Refresh),
+            new(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
             days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
                 .Select(it => On(it, (entry ?? Entry)(it.Activity!, language.Site), language.Words)));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));

@@ -10,7 +10,11 @@ namespace NetworkBackend.Api.Calendars;
 /// <param name="Source">The absolute URL of the file.</param>
 /// <param name="Language">The language of the name, and of the words before cancelled and postponed titles.</param>
 /// <param name="RefreshInterval">The suggested time between two refreshes, at least one second.</param>
-internal sealed record CalendarHead(string Name, string Source, string Language, TimeSpan RefreshInterval);
+internal sealed record CalendarHead(string Name, string Source, string Language, TimeSpan RefreshInterval)
+{
+    /// <summary>When the database was last restored; null if it never was.</summary>
+    public DateTimeOffset? Restored { get; init; }
+}
 
 /// <summary>An activity in a calendar.</summary>
 /// <param name="Uid">The globally unique id. It never changes.</param>
@@ -60,6 +64,16 @@ internal sealed record CalendarEntry(
     /// calendars would tell participants each time that their group has changed.
     /// </summary>
     public static int SequenceAt(DateTimeOffset modified) => (int)Math.Clamp((modified - firstChange).TotalSeconds, 0, int.MaxValue);
+
+    /// <summary>A restore counts as a change of every entry, because calendars may have a later version that is lost.</summary>
+    public CalendarEntry AfterRestore(DateTimeOffset restored)
+    {
+        // A sequence is a count of changes, the time of the last one, or their sum.
+        var time = SequenceAt(Modified);
+        var count = Sequence >= time ? Sequence - time : Sequence;
+        var modified = Modified > restored ? Modified : restored;
+        return this with { Modified = modified, Sequence = SequenceAt(modified) + count };
+    }
 
     /// <summary>The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the title says it too.</summary>
     public CalendarEntry In(OccurrenceState state, SiteWords words) => state switch

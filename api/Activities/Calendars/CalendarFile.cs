@@ -18,7 +18,7 @@ internal static class CalendarFile
         OsloTimes.Define(lines);
         foreach (var entry in entries)
         {
-            Add(entry, lines, SiteWords.In(head.Language));
+            Add(head.Restored is { } restored ? entry.AfterRestore(restored) : entry, lines, SiteWords.In(head.Language));
         }
 
         lines.Add("END", "VCALENDAR");

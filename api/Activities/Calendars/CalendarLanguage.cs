@@ -1,5 +1,6 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
+using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
@@ -16,13 +17,16 @@ internal sealed record CalendarLanguage(SiteWords Words, string Site, string Sou
 {
     private static readonly string[] languages = [.. SiteWords.All.Select(it => it.Language)];
 
-    public static ValueTask<CalendarLanguage?> BindAsync(HttpContext http)
+    /// <inheritdoc cref="CalendarHead.Restored"/>
+    public DateTimeOffset? Restored { get; init; }
+
+    public static async ValueTask<CalendarLanguage?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var language = query.OneOf("lang", languages);
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var source = $"{site}{http.Request.Path}{(language is null ? "" : $"?lang={language}")}";
-        return new(new CalendarLanguage(SiteWords.In(language ?? "nb"), site, source, query.Problem));
+        return new(SiteWords.In(language ?? "nb"), site, source, query.Problem) { Restored = await RestoreTime.Of(http) };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>

@@ -42,7 +42,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     private static FileResult File(CalendarLanguage language, string fileName, IEnumerable<OfferingCalendar> offerings)
     {
         var words = language.Words;
-        CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh);
+        CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh) { Restored = language.Restored };
         var content = CalendarFile.Of(head, offerings.SelectMany(it => Entries(it, words)));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }

@@ -39,7 +39,18 @@ internal sealed record MailStatusResponse(MailState State, DateTimeOffset? Since
 /// <summary>The backups that the server has made. It does not know of those by other programs.</summary>
 /// <param name="Last">When the last complete one began; null if there was none.</param>
 /// <param name="LastTrialRestore">When a backup was last restored on trial and found intact; null if none was.</param>
-internal sealed record BackupResponse(DateTimeOffset? Last, DateTimeOffset? LastTrialRestore);
+/// <param name="State">Whether there is a recent one.</param>
+internal sealed record BackupResponse(DateTimeOffset? Last, DateTimeOffset? LastTrialRestore, BackupState State);
+
+/// <summary>The disk, as one silo sees it. A server with a full disk stays ready, because it can still be read.</summary>
+/// <param name="State">Whether there is room to write.</param>
+/// <param name="FreeBytes">The free space on the disk with the data folder; null if it is unknown.</param>
+internal sealed record DiskResponse(DiskState State, long? FreeBytes);
+
+/// <summary>The clock of one silo.</summary>
+/// <param name="Doubted">True if it has jumped more than 30 days ahead. Deadlines and deletion by age then wait for the operator, or for a day.</param>
+/// <param name="LastTrusted">The last time that the installation has trusted.</param>
+internal sealed record ClockResponse(bool Doubted, DateTimeOffset LastTrusted);
 
 /// <summary>Erasures whose rows may still be in PostgreSQL's files, which are written anew at night.</summary>
 /// <param name="Waiting">Their number.</param>
@@ -55,9 +66,11 @@ internal sealed record ErasureBacklogResponse(long Waiting, DateTimeOffset? Olde
 /// <param name="Mail">The sending of e-mail.</param>
 /// <param name="Backup">The backups; null if the database is not available.</param>
 /// <param name="Erasures">Erasures that wait for the night; null on SQLite, and if the database is not available.</param>
+/// <param name="Disk">The disk.</param>
+/// <param name="Clock">The clock; null if the database is not available.</param>
 internal sealed record StatusResponse(
     ImmutableArray<SiloResponse> Silos, ImmutableArray<GrainCountResponse> Grains, DatabaseResponse Database, OutboxResponse? Outbox, MailStatusResponse Mail,
-    BackupResponse? Backup, ErasureBacklogResponse? Erasures) : ISensitive
+    BackupResponse? Backup, ErasureBacklogResponse? Erasures, DiskResponse Disk, ClockResponse? Clock) : ISensitive
 {
     public static StatusResponse From(InstallationStatus status)
     {
@@ -69,7 +82,9 @@ internal sealed record StatusResponse(
                 status.Engine, facts is not null, facts?.Version, facts?.Bytes, facts is null ? null : Math.Round(facts.RoundTrip.TotalMilliseconds, 1)),
             Outbox: facts is null ? null : new(facts.Outbox.Messages, facts.Outbox.Oldest),
             Mail: new(status.Mail, status.MailTrouble?.Since, status.MailTrouble?.Reason),
-            Backup: facts is null ? null : new(facts.LastBackup, facts.LastTrialRestore),
-            Erasures: facts?.Erasures is { } erasures ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue) : null);
+            Backup: facts is null ? null : new(facts.LastBackup, facts.LastTrialRestore, facts.Backups),
+            Erasures: facts?.Erasures is { } erasures ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue) : null,
+            Disk: new(status.Disk.State, status.Disk.Free),
+            Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null);
     }
 }

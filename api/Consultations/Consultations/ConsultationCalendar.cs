@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http.Metadata;
 using NetworkBackend.Api.Calendars;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
@@ -46,7 +47,10 @@ internal sealed class ConsultationCalendar : IEndpoints
 
         var open = await grains.ConsultationQueries.Current(filter.Selection, after: null, int.MaxValue, http.RequestAborted);
         var title = at.TitleOf(at.Words.OpenConsultations, filter.Selection);
-        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh);
+        CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
+        {
+            Restored = await RestoreTime.Of(http),
+        };
         return PreparedResponse.Of(CalendarFile.Of(head, open.SelectMany(it => EntriesOf(it, at))), CalendarEndpoints.MediaType);
     }
 

@@ -77,7 +77,7 @@ internal sealed record ReplayRequest
 
 /// <summary>
 /// A webhook. The field <c>secret</c> is returned only by the request that created it. For a webhook that was disabled automatically, <c>reason</c> is
-/// <c>gone</c> (its server answered 410) or <c>failing</c> (no delivery succeeded for three days). After the registration, <c>sameUrl</c> lists the
+/// <c>gone</c> (its server answered 410) or <c>failing</c> (ten attempts in a row failed, over three days). After the registration, <c>sameUrl</c> lists the
 /// organisation's other webhooks with the same URL, which receive the same changes. <c>pausedUntil</c> is set while nothing is sent, because the server does
 /// not respond or asked for it. A successful test ends the pause.
 /// </summary>

@@ -126,6 +126,14 @@ internal sealed class WebhookRequests : IExamples
               "data": { "seq": 0, "type": "webhook.test", "resource": "webhook", "id": "whk-k3v9x2m7q4w8", "revision": 1, "at": "2026-05-17T12:00:00Z", "deleted": false, "url": "/v1/webhooks/whk-k3v9x2m7q4w8" }
             }
             """,
+        [typeof(ResyncEvent)] =
+            """
+            {
+              "specversion": "1.0", "id": "resync-1779019200", "source": "https://nettverk.example.org/v1/changes", "type": "no.recoveryknutepunkt.webhook.resync.v1",
+              "subject": "webhook/whk-k3v9x2m7q4w8", "time": "2026-05-17T12:00:00Z", "timestamp": "2026-05-17T12:00:00Z", "datacontenttype": "application/json",
+              "data": { "seq": 0, "type": "webhook.resync", "resource": "webhook", "id": "whk-k3v9x2m7q4w8", "revision": 1, "at": "2026-05-17T12:00:00Z", "deleted": false, "url": "/v1/webhooks/whk-k3v9x2m7q4w8" }
+            }
+            """,
     };
 
     public static async Task Describe(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken cancellation)
@@ -141,6 +149,10 @@ internal sealed class WebhookRequests : IExamples
                 "tellOfSeat", "Notifies an organiser's webhook that a registration got seats, was offered seats or lost them.",
                 "Signed and delivered like changes. An offer of seats expires at `offerExpires`, so notify the person. The server itself notifies people "
                 + "only by e-mail, and only if a mail server is configured and they gave an address."),
+            ["resync"] = await Item<ResyncEvent>(
+                "tellOfRestore", "Tells a webhook that the server was restored from a backup.",
+                "Sent to every webhook, whichever types it has. Changes that you have received may be lost, or may come again with "
+                + "another id. Copy everything again, and delete what is no longer there."),
             ["trial"] = await Item<TrialEvent>(
                 "tryWebhook", "Sends a test event to a webhook.",
                 "Signed like changes, but sent only once, on `POST /v1/webhooks/{webhook}/test`."),

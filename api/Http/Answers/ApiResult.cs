@@ -61,26 +61,28 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
         return Problem is not null ? Problem.ExecuteAsync(http) : isRead ? Show(http, Value!) : Confirm(http, Value!);
     }
 
-    public PreparedResponse? Prepare() => Problem is null && Value is not ISensitive ? Serialise(Value!) : null;
+    public PreparedResponse? Prepare() => Problem is null && Value is not (ISensitive or ITagged) ? Serialise(Value!, tag: null) : null;
 
-    private static Task Show(HttpContext http, T value)
+    private static async Task Show(HttpContext http, T value)
     {
-        var response = Serialise(value);
+        var response = Serialise(value, value is ITagged tagged ? await TagOf(http, tagged) : null);
         http.Response.Headers.Link = response.Links;
-        return value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http);
+        await (value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http));
     }
 
-    private static PreparedResponse Serialise(T value)
+    private static PreparedResponse Serialise(T value, EntityTag? tag)
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(value, Json.Options);
-        var tag = value is ITagged tagged ? tagged.Tag : EntityTag.Of(body);
-        return new(new Representation(body, "application/json", tag))
+        return new(new Representation(body, "application/json", tag ?? EntityTag.Of(body)))
         {
             Links = value is IPaged { Next: { } next } ? $"<{next}>; rel=\"next\"" : null,
         };
     }
 
-    private Task Confirm(HttpContext http, T value)
+    private static ValueTask<EntityTag> TagOf(HttpContext http, ITagged tagged) =>
+        http.RequestServices.GetRequiredService<RestoreTime>().Mark(tagged.Tag, http.RequestAborted);
+
+    private async Task Confirm(HttpContext http, T value)
     {
         var response = http.Response;
         var operation = http.GetEndpoint()?.Metadata.GetMetadata<Operation>();
@@ -89,7 +91,7 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
         response.Headers.Location = Location;
         if (value is ITagged tagged)
         {
-            response.Headers.ETag = tagged.Tag.Value;
+            response.Headers.ETag = (await TagOf(http, tagged)).Value;
             if (operation?.Precondition == PreconditionRule.MatchOrCreate)
             {
                 // The server may normalise a body, so the ETag belongs to the representation in this response and not to the request (RFC 9110, 9.3.4 and 8.7).
@@ -97,9 +99,10 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
             }
         }
 
-        return response.StatusCode == StatusCodes.Status204NoContent
-            ? Task.CompletedTask
-            : response.WriteAsJsonAsync(value, Json.Options, "application/json", http.RequestAborted);
+        if (response.StatusCode != StatusCodes.Status204NoContent)
+        {
+            await response.WriteAsJsonAsync(value, Json.Options, "application/json", http.RequestAborted);
+        }
     }
 
     public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) =>

@@ -102,7 +102,10 @@ internal sealed record StartOptions
     /// <summary>Includes the journal key and the secret of the API keys in the backup.</summary>
     public bool WithSecrets { get; init; }
 
-    /// <summary>Restores the backup in this folder into an empty data folder and database, and exits. Used by deploy/restore.sh.</summary>
+    /// <summary>
+    /// Restores this backup, or the newest whole one in this folder of nightly backups, into an empty data folder and database, and exits.
+    /// Used by deploy/restore.sh.
+    /// </summary>
     public string? RestoreFrom { get; init; }
 
     /// <summary>

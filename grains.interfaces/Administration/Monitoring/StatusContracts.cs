@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Restores;
 
 namespace NetworkBackend.Monitoring;
 
@@ -89,7 +90,12 @@ public sealed partial record ErasureBacklog(long Waiting, DateTimeOffset? Oldest
 [GenerateSerializer, Immutable, Alias("database-facts")]
 public sealed partial record DatabaseFacts(
     string Version, long Bytes, TimeSpan RoundTrip, OutboxBacklog Outbox, DateTimeOffset? LastBackup,
-    DateTimeOffset? LastTrialRestore, ErasureBacklog? Erasures);
+    DateTimeOffset? LastTrialRestore, ErasureBacklog? Erasures)
+{
+    /// <summary>Whether there is a recent backup.</summary>
+    [Id(0)]
+    public BackupState Backups { get; init; }
+}
 
 /// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>
 /// <param name="Silos">The silos, by address. One that is dead stays for a day, or until another starts at its address.</param>
@@ -102,7 +108,20 @@ public sealed partial record DatabaseFacts(
 [GenerateSerializer, Immutable, Alias("installation-status")]
 public sealed partial record InstallationStatus(
     ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains, DatabaseEngine Engine, DatabaseFacts? Database, MailState Mail,
-    MailServerTrouble? MailTrouble, bool HasDashboard);
+    MailServerTrouble? MailTrouble, bool HasDashboard)
+{
+    /// <summary>The disk of the silo that responded.</summary>
+    [Id(0)]
+    public DiskStatus Disk { get; init; } = new(DiskState.Sufficient, Free: null);
+
+    /// <summary>Null if the database did not respond in time.</summary>
+    [Id(1)]
+    public ClockStatus? Clock { get; init; }
+
+    /// <summary>What the last restore has lost; null if there was none.</summary>
+    [Id(2)]
+    public LostPeriod? LastRestore { get; init; }
+}
 
 /// <summary>Tells operators the state of the installation. Stateless; any key works.</summary>
 [Alias("status-queries"), GrainKey('q', "status")]

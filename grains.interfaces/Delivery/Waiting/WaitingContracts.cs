@@ -7,6 +7,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Restores;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 
@@ -63,6 +64,7 @@ public sealed partial record WaitingTask(
         { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
         { Activity: { } activity } => $"aktiviteter/{activity}",
         { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
+        _ when RestoreTaskTypes.All.Contains(Type) => RestoreTaskTypes.Page,
         { Offering: { } offering } => $"tilbud/{offering}",
         { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } => "apningstider",
         _ => "kilder",
@@ -190,7 +192,8 @@ public static class WaitingTypes
 
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
     public static ImmutableArray<string> All { get; } = 
-        [Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
+        [RestoreTaskTypes.Check, RestoreTaskTypes.Contacts, RestoreTaskTypes.Texts,
+        Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear];
 }

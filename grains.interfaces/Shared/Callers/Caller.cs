@@ -75,6 +75,10 @@ public sealed partial record Caller(
 [GenerateSerializer, Immutable, Alias("command")]
 public sealed partial record Command(Caller By, string Id, string Fingerprint, long? Expected = null)
 {
+    /// <summary>True if only the clock causes it. A restore does not repeat what it erases: the clock may have been wrong.</summary>
+    [Id(0)]
+    public bool IsExpiry { get; init; }
+
     /// <summary>A further command that this one causes. It is repeated with it, and expects no version.</summary>
     public Command Step(string name) => this with { Id = $"{Id}:{name}", Expected = null };
 }

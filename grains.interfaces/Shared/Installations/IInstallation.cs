@@ -15,6 +15,9 @@ public interface IInstallation : IGrainWithStringKey
     /// <summary>Returns the epoch, which changes only when the database is restored from a backup. Every cursor into the change log contains it.</summary>
     [Alias("epoch")] Task<long> Epoch(CancellationToken cancellation);
 
+    /// <summary>Returns when the database was last restored, or null, without a database query.</summary>
+    [Alias("restored-at")] Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation);
+
     /// <summary>Confirms that a silo responds, without a database query.</summary>
     [Alias("present")] Task Present(CancellationToken cancellation);
 }

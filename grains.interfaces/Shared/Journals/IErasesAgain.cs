@@ -18,4 +18,8 @@ public interface IErasesAgain : IGrainWithStringKey
     /// Puts a placeholder where a restore has deleted a current text, because it was replaced after the backup. Safe to repeat.
     /// </summary>
     [Alias("replace-missing-texts")] Task ReplaceMissingTexts(Command command, CancellationToken cancellation);
+
+    /// <summary>Takes away again what a step in <c>erased.log</c> took away after the backup. Safe to repeat.</summary>
+    /// <returns>True if the command has changed something.</returns>
+    [Alias("remove-again")] Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation);
 }

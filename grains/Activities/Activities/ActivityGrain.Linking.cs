@@ -34,8 +34,9 @@ internal sealed partial class ActivityGrain
         var isSeatOnly = who.LinkOf(command.By) == LinkKind.Seat;
         var links = isSeatOnly ? who.Links with { Seat = registrants.Links.New(id, LinkKind.Seat, command) } : NewLinks(command, who);
         var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, ParticipantMail.NewLink);
+        var logged = Logged(ContactRemovals.OfLinks(id, isSeatOnly));
         var replaced = await RecordStep(
-            command, isOwn, _ => new PrivateLinkReplaced(id), [PrivateLinks.Replace(who, links), .. mail], cancellation);
+            command, isOwn, _ => new PrivateLinkReplaced(id), [PrivateLinks.Replace(who, links), logged, .. mail], cancellation);
         var code = registrants.Links.NewCode(id, isOwn && !isSeatOnly ? LinkKind.Own : LinkKind.Seat, command);
         return replaced.Select(it => View(it, it.State.Seats.Find(id)!) with { PrivateCode = code });
     }
@@ -69,7 +70,7 @@ internal sealed partial class ActivityGrain
         {
             var replaced = await RecordStep(
                 command, isOwn, it => Resized(it).Then(_ => new PrivateLinkReplaced(id)),
-                [.. correction, .. ForNewContact(command, who, then)], cancellation);
+                [.. correction, .. ForNewContact(command, who, then), .. ContactRemovals.OfCorrection(id, was, then).Select(Logged)], cancellation);
             return replaced.Select(it => View(it, it.State.Seats.Find(id)!, corrected) with { PrivateCode = code });
         }
 

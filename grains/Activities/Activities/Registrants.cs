@@ -353,6 +353,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
     public static ImmutableArray<Statement> Released(string activityStream, DateTimeOffset? nextDue) => Deadlines.Of(activityStream, erased, nextDue);
 
+    /// <summary>The times to answer that began again after downtime, by their ends.</summary>
+    public Task<ImmutableArray<(RegistrationId, DateTimeOffset?)>> Renewed(ActivityId activity, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT registration, renewed_until FROM registrant WHERE activity = {activity.Value} AND renewed_until IS NOT NULL",
+            row => (new RegistrationId(row.Text("registration")), row.TimeOrNull("renewed_until")), cancellation);
+
     /// <summary>The registrations of an activity whose registrants are known.</summary>
     public Task<ImmutableArray<RegistrationId>> Known(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(

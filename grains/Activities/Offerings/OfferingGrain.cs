@@ -171,7 +171,8 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
             return place.Refusal;
         }
 
-        facts = OfferingFactsFields.All.KeepOmitted(facts with { Place = place.Value }, stored) with { Times = facts.Times.KeptOn(Today) };
+        var times = facts.Times.KeptOn(Oslo.DayOf(ClockWatch.TrustedNow));
+        facts = OfferingFactsFields.All.KeepOmitted(facts with { Place = place.Value }, stored) with { Times = times };
         return await Store(command, facts, (it, hashed) => decide(it, hashed).Unless(OfferingFactsFields.All.Check(facts, stored)), cancellation);
     }
 

@@ -12,7 +12,7 @@ namespace NetworkBackend.Offerings;
 internal static class OfferingTexts
 {
     /// <summary>Without a price, pages would say that it is free.</summary>
-    private const string UnknownPrice = "Spør oss om prisen";
+    public const string UnknownPrice = "Spør oss om prisen";
 
     /// <summary>All erasable texts but titles and descriptions, which are stored in pairs.</summary>
     private static readonly ImmutableArray<TextField<OfferingFacts>> lines =

@@ -5,6 +5,8 @@ internal interface IDatabaseProbe
 {
     DatabaseEngine Engine { get; }
 
+    DiskStatus Disk { get; }
+
     /// <exception cref="NetworkBackend.Journals.StorageException">The database is unavailable.</exception>
     Task<DatabaseFacts> Read(CancellationToken cancellation);
 }

@@ -1,6 +1,8 @@
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Monitoring;
@@ -17,7 +19,9 @@ internal static class StatusRefusals
 /// call's time limit; it has no state.
 /// </summary>
 [GrainType("status-queries"), StatelessWorker, Reentrant]
-internal sealed class StatusQueries(ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes) : Grain, IStatusQueries
+internal sealed class StatusQueries(
+    ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes, ClockWatch clock, LastRestore restore)
+    : Grain, IStatusQueries
 {
     public async Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation)
     {
@@ -28,10 +32,16 @@ internal sealed class StatusQueries(ClusterCensus census, IDatabaseProbe databas
 
         var askedSilos = census.Take(cancellation);
         var askedDatabase = probes.Ask(database.Read, cancellation);
+        var askedClock = probes.Ask(clock.Status, cancellation);
         var askedMailer = Mail(cancellation);
         var (silos, grains) = await askedSilos;
         var (mail, trouble) = await askedMailer;
-        return new InstallationStatus(silos, grains, database.Engine, (await askedDatabase).Value, mail, trouble, census.HasDashboard());
+        return new InstallationStatus(silos, grains, database.Engine, (await askedDatabase).Value, mail, trouble, census.HasDashboard())
+        {
+            Disk = database.Disk,
+            Clock = (await askedClock).Value,
+            LastRestore = restore.Lost,
+        };
     }
 
     private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) => !post.IsOpen ? (MailState.Off, null)

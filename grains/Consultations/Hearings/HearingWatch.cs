@@ -35,7 +35,8 @@ internal sealed partial class HearingWatch(
     /// <summary>Never throws, because the next pass tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
     {
-        if (lists.Addresses.IsEmpty || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings))
+        // With a wrong clock, each new hearing would be marked as over for good.
+        if (lists.Addresses.IsEmpty || ClockWatch.IsDoubted || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings))
         {
             return;
         }

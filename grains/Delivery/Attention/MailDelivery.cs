@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
@@ -7,7 +8,8 @@ namespace NetworkBackend.Attention;
 /// <summary>
 /// Sends the messages that are due, several at a time: while the mail server thinks about one, the others go on. The <see cref="Mailer"/> runs it on one silo.
 /// </summary>
-internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers, IMailSender post, TimeProvider clock, ILogger<MailDelivery> log)
+internal sealed partial class MailDelivery(
+    MailQueue queue, MailWriters writers, IMailSender post, TimeProvider clock, ClockWatch clockWatch, ILogger<MailDelivery> log)
     : ISingleton
 {
     /// <summary>Large providers refuse more than three connections of one account.</summary>
@@ -33,6 +35,9 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
 
     /// <summary>Why no e-mail is sent; null if the mail server accepted the last message.</summary>
     public MailServerTrouble? Trouble { get; private set; }
+
+    /// <summary>A pause that ends too far ahead was set by a wrong clock.</summary>
+    private bool IsPaused => _resumes > clock.GetUtcNow() && _resumes < clock.GetUtcNow() + ClockWatch.Tolerance;
 
     /// <summary>Starts to send. The task completes when nothing more is due. That can take long, and this can be called again meanwhile.</summary>
     public Task Run()
@@ -77,7 +82,7 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
     {
         await using var connection = post.Connect();
         var sent = false;
-        while (!_isEnding && clock.GetUtcNow() >= _resumes && await Take() is { } mail)
+        while (!_isEnding && !IsPaused && await Take() is { } mail)
         {
             sent = true;
             try
@@ -125,7 +130,12 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
 
             if (now.Message is not { } message)
             {
-                await queue.Drop(mail, now.WhenSettled, CancellationToken.None);
+                // A wrong clock makes each activity seem over. The message then stays for its next attempt.
+                if (!clockWatch.IsDoubted)
+                {
+                    await queue.Drop(mail, now.WhenSettled, CancellationToken.None);
+                }
+
                 return;
             }
 
@@ -170,7 +180,7 @@ internal sealed partial class MailDelivery(MailQueue queue, MailWriters writers,
         {
             case MailFault.Server:
                 await queue.TakeBack(mail, CancellationToken.None);
-                if (now >= _resumes)
+                if (!IsPaused)
                 {
                     _resumes = now + MailSchedule.AfterFailures(++_failures);
                     Trouble = new(Trouble?.Since ?? now, e.Message);

@@ -11,7 +11,9 @@ namespace NetworkBackend.Attention;
 /// </summary>
 internal static class SignUpMail
 {
-    private const string Offered = "registration.offered";
+    /// <summary>The type of the message that offers a seat.</summary>
+    public const string Offered = "registration.offered";
+
     private const string Seated = "registration.seated";
     private const string Cancelled = "registration.cancelled";
 

@@ -42,7 +42,10 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
                 _ = Verify(topic);
             }
 
-            await subscriptions.EndLeases(cancellation);
+            if (!ClockWatch.IsDoubted)
+            {
+                await subscriptions.EndLeases(cancellation);
+            }
         }
         catch (StorageException e)
         {

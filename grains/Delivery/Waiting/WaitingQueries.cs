@@ -50,6 +50,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var tasks = await Task.WhenAll(
             Responses(staff, centre, cancellation), Hearings(centre, cancellation), Updates(staff, centre, cancellation),
             Activities(staff, centre, cancellation), participants.Of(by, centre, cancellation),
+            RestoreTasks.Of(GrainFactory, by, centre, cancellation),
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
             Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)

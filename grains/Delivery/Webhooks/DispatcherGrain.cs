@@ -35,7 +35,9 @@ internal sealed partial class DispatcherGrain(DeliveryFanout deliveries, TimePro
             }
             while (isMore);
 
-            if (Clock.GetUtcNow() is var now && now - _pruned >= betweenPrunings && !await deliveries.Prune(cancellation))
+            var now = Clock.GetUtcNow();
+            var isTime = (now - _pruned).Duration() >= betweenPrunings;
+            if (isTime && await ClockWatch.Check(cancellation) && !await deliveries.Prune(cancellation))
             {
                 _pruned = now;
             }

@@ -229,8 +229,11 @@ internal sealed partial class WebhookGrain(
         WebhookHealth health = new(before?.Failing ?? now, (before?.Failures ?? 0) + 1, null);
         health = health with { Rests = result.IsAway ? now + RetrySchedule.Rest(health.Failures, result.RetryAfter) : null };
         await deliveries.NotTaken(Id, delivery, result, now + wait, health, CancellationToken.None);
+
+        // The time alone would count this server's own downtime.
+        var hasFailedForLong = now - health.Failing >= RetrySchedule.LongestFailing && health.Failures >= RetrySchedule.MostAttempts;
         var code = result.IsGone ? WebhookRefusals.GoneCode
-            : (wait is null || result.IsAway) && now - health.Failing >= RetrySchedule.LongestFailing ? WebhookRefusals.FailingCode
+            : (wait is null || result.IsAway) && hasFailedForLong ? WebhookRefusals.FailingCode
             : null;
         if (code is not null)
         {

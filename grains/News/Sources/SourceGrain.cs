@@ -7,6 +7,7 @@ using NetworkBackend.Intake;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources.Following;
 using NetworkBackend.Sources.Scheduling;
@@ -86,7 +87,9 @@ internal sealed partial class SourceGrain(
     {
         // The poller knows that it is due, perhaps from a record of another activation.
         await Journal.Refresh(cancellation);
-        if (Journal.Durable.State.IsRead && (await records.Read(Id, cancellation)).Next <= clock.Now())
+        var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
+        var isFromWrongClock = wait > PollSchedule.Longest + ClockWatch.Tolerance;
+        if (Journal.Durable.State.IsRead && (wait <= TimeSpan.Zero || isFromWrongClock))
         {
             await PollOnce().WaitAsync(cancellation);
         }

@@ -36,7 +36,7 @@ internal sealed partial class UpdateGrain
     private async Task EraseDeleted(Update it, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", NotRestored);
-        Command command = new(it.SystemEditor, $"{Id}@{it.EraseAt:O}", "");
+        Command command = new(it.SystemEditor, $"{Id}@{it.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await Record(
             command, (now, _) => now.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()), AppendExtras.None with { Texts = [stored] }, cancellation);
         if (outcome is { Succeeded: true, Value.State: UpdateState.Withdrawn })

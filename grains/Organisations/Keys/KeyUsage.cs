@@ -17,7 +17,7 @@ internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, IL
     {
         var now = clock.Now();
         DateTimeOffset hour = new(now.Ticks - (now.Ticks % grain.Ticks), TimeSpan.Zero);
-        if (written.TryGetValue(key, out var last) && last >= hour)
+        if (written.TryGetValue(key, out var last) && last == hour)
         {
             return;
         }

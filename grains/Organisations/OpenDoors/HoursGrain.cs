@@ -31,7 +31,7 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         var today = Today;
         if (hours.Week.Error() is null)
         {
-            hours = hours with { Week = hours.Week.KeptOn(today) };
+            hours = hours with { Week = hours.Week.KeptOn(Oslo.DayOf(ClockWatch.TrustedNow)) };
         }
 
         var stored = await Stored(cancellation);

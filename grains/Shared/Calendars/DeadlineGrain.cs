@@ -23,9 +23,10 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
     /// <summary>Never throws, because the next sweep tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
     {
-        var by = Clock.Now() + Ahead;
         try
         {
+            // Requested erasures set their deadline at the epoch, so they never wait.
+            var by = await ClockWatch.Check(cancellation) ? Clock.Now() + Ahead : DateTimeOffset.UnixEpoch;
             var after = (At: DateTimeOffset.MinValue, Stream: "");
             while (await Due(after, by) is { Length: > 0 } due)
             {

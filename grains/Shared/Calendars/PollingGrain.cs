@@ -1,3 +1,6 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Shared.Removals;
+
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>A singleton grain that polls for work. A reminder starts it every minute, also after a crash. A timer polls more often where needed.</summary>
@@ -17,6 +20,9 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
     protected static TimeSpan PollInterval { get; } = TimeSpan.FromSeconds(5);
 
     protected TimeProvider Clock => clock;
+
+    /// <summary>Whatever deletes by age asks it first.</summary>
+    protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
 
     /// <summary>The interval of the timer; null for none.</summary>
     protected virtual TimeSpan? Rest => PollInterval;
@@ -50,6 +56,12 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
     /// <summary>The running pass; completed when a timer does the work.</summary>
     private Task GoOn()
     {
+        // A reminder from the backup can come before the restore is complete. The start calls again after that.
+        if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished)
+        {
+            return Task.CompletedTask;
+        }
+
         if (Rest is { } rest)
         {
             _timer ??= this.RegisterGrainTimer(Poll, new() { DueTime = TimeSpan.Zero, Period = rest, Interleave = true, KeepAlive = true });

@@ -1,5 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Calendars;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Shared.Calendars;
 
@@ -14,10 +16,19 @@ IActsWhenDue where TEvent : class
     /// <summary>The next deadline; null for none.</summary>
     protected abstract DateTimeOffset? NextDue { get; }
 
+    /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
+    protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
+
     public async Task Act(CancellationToken cancellation)
     {
         // The sweep has read a deadline that another activation may have recorded.
         await Journal.Refresh(cancellation);
+        if (NextDue <= clock.Now() && !await PrepareDue(cancellation))
+        {
+            // No timer: the sweep calls again.
+            return;
+        }
+
         if (NextDue <= clock.Now())
         {
             await HandleDue(cancellation);
@@ -31,7 +42,26 @@ IActsWhenDue where TEvent : class
     /// <summary>Records what is due. Two calls at the same version must use the same command id.</summary>
     protected abstract Task HandleDue(CancellationToken cancellation);
 
+    /// <summary>Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.</summary>
+    protected virtual Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation) => Task.CompletedTask;
+
     protected override void WhenRecorded(AppendExtras extras) => SetTimer();
+
+    /// <summary>Returns false while deadlines have to wait.</summary>
+    private async Task<bool> PrepareDue(CancellationToken cancellation)
+    {
+        if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished || !await ClockWatch.Check(cancellation))
+        {
+            return false;
+        }
+
+        if (await ClockWatch.ResumedAt(cancellation) is { } resumed && NextDue <= resumed)
+        {
+            await HandleDowntime(resumed, cancellation);
+        }
+
+        return true;
+    }
 
     private void SetTimer() => _timer = DeadlineTimer.Renewed(this, _timer, NextDue, clock);
 }

@@ -2,17 +2,20 @@ using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Installations;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Shared.Installations;
 
 [GrainType("installation"), StatelessWorker, Reentrant]
-internal sealed class Installation(IReadModel readModel) : Grain, IInstallation
+internal sealed class Installation(IReadModel readModel, LastRestore restore) : Grain, IInstallation
 {
     public Task Present(CancellationToken cancellation) => Task.CompletedTask;
 
     /// <summary>The read model is written in the same transaction as the events, so a reached position is complete.</summary>
     public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) => await Last(by, cancellation) >= position;
+
+    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.Lost?.Until);
 
     public async Task<long> Epoch(CancellationToken cancellation) => long.Parse(
         (await readModel.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"), cancellation)).Single(),

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Shared.Journals;
@@ -25,6 +27,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <summary>False if nothing was recorded for this id.</summary>
     protected virtual bool Exists => journal.Durable.Version > 0;
 
+    /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
+    private RemovalLog<TState, TEvent> RemovalLog => field ??= ServiceProvider.GetRequiredService<RemovalLog<TState, TEvent>>();
+
     public async Task EraseAgain(Command command, ImmutableArray<string> hashes, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
@@ -35,6 +40,21 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     }
 
     public virtual Task ReplaceMissingTexts(Command command, CancellationToken cancellation) => Task.CompletedTask;
+
+    public async Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation)
+    {
+        await journal.Settled(cancellation);
+        var version = journal.Durable.Version;
+        var plan = await RemovalLog.Plan(journal, Removal.Parse(removal), cancellation);
+        var outcome = await Append(command with { Expected = version }, _ => plan.Decision, plan.Extras, cancellation);
+        if (outcome.Refusal?.Kind is RefusalKind.Stale or RefusalKind.InProgress)
+        {
+            // Another silo repeats the same steps.
+            throw StorageException.Contended();
+        }
+
+        return outcome.Position > 0;
+    }
 
     /// <summary>The current state with all that is committed; null if there is nothing.</summary>
     protected async Task<Versioned<TState>?> Current(CancellationToken cancellation)
@@ -75,7 +95,8 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     protected async Task<Outcome<Versioned<TState>>> Record(
         Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
     {
-        var outcome = await Append(command, decide, extras, cancellation);
+        var logged = await RemovalLog.Logging(journal, command, decide, extras, cancellation);
+        var outcome = await Append(command, logged.Decide, logged.Extras, cancellation);
         if (outcome.Succeeded)
         {
             WhenRecorded(extras);

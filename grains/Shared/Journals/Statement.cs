@@ -14,6 +14,9 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
     /// <summary>True for statements that erase personal data or texts. The storage then also removes the bytes from its files.</summary>
     public bool Erases { get; init; }
 
+    /// <summary>True for statements that add something which the storage has to copy to <c>erased.log</c>.</summary>
+    public bool LogsRemoval { get; init; }
+
     /// <summary>For a statement that erases texts of the stream: true for their hashes. Unsaved forms lose their words too.</summary>
     public Func<string, bool>? ErasesText { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class JournalKeyReplacement(StorageOptions options, DatabaseClai
             throw new StartRefusedException("There is no event log in this database.");
         }
 
-        var (proof, restore) = (await key.Replace(), Guid.NewGuid().ToString("N"));
+        var (proof, restore) = (await key.Replace(), new RestoreDue(options, database).NameForNewKey());
         RestoreDue.Write(options.DataFolder, restore, anchored: 0);
         await database.Write(
             async session =>

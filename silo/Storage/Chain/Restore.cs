@@ -8,7 +8,8 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// Detects at the start that the database was replaced by an older copy. Followers of changes may have seen events that no longer exist, so a new epoch has to
 /// begin, which makes them resync (ADR 7).
 /// </summary>
-internal sealed class Restore(StorageOptions options, IDatabase database, KnownJournal known, RestoreDue due, RestoreErasures erasures, TimeProvider clock)
+internal sealed class Restore(
+    StorageOptions options, IDatabase database, KnownJournal known, RestoreDue due, RestoreErasures erasures, RestoreRecord record, TimeProvider clock)
 {
     /// <inheritdoc cref="RestoreDue.DemandWhole"/>
     public void DemandWhole() => due.DemandWhole();
@@ -24,6 +25,11 @@ internal sealed class Restore(StorageOptions options, IDatabase database, KnownJ
         {
             // The files are written last. If the process dies before that, the next start repeats these steps.
             await erasures.Repeat(cancellation);
+            if (options.Restored || !due.IsOnlyNewKey)
+            {
+                await record.Begin(cancellation);
+            }
+
             var epoch = await Raise();
             FailurePoint.Reach("restore-raised");
             await known.BeginAnew(epoch, cancellation);
@@ -34,6 +40,8 @@ internal sealed class Restore(StorageOptions options, IDatabase database, KnownJ
             await due.DemandBegun(cancellation);
             await known.Begin(cancellation);
         }
+
+        await record.Load(cancellation);
     }
 
     /// <summary>The same before <c>--prepare</c>. It leaves the new epoch to the start, because each declared restore begins one.</summary>

@@ -15,6 +15,8 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
     private const string Row = "restored";
     private const string Due = " due";
 
+    private const string OfNewKey = "key-";
+
     private string File => Path.Combine(options.DataFolder, DataFiles.RestoreDue);
 
     /// <summary>Marks the epoch as begun. Belongs in the transaction that raises it.</summary>
@@ -25,6 +27,12 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
 
     /// <summary>The length of the anchors that apply to the restored event log, in bytes, until the epoch has begun; null for all.</summary>
     public long? Anchored => IsThere && Word() is [_, var length] ? long.Parse(length, NumberStyles.None, CultureInfo.InvariantCulture) : null;
+
+    /// <summary>True if the epoch begins only because the journal key was replaced, so that nothing was lost.</summary>
+    public bool IsOnlyNewKey => IsThere && Word()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
+
+    /// <summary>A name for replacing the journal key. If a restore is due as well, it is the name of a restore.</summary>
+    public string NameForNewKey() => $"{(IsThere && !IsOnlyNewKey ? "" : OfNewKey)}{Guid.NewGuid():N}";
 
     /// <summary>Writes the name of a restore to the database.</summary>
     public static Statement Named(string name) =>

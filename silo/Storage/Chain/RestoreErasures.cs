@@ -139,6 +139,6 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
     private partial void Repeated(long persons, long registrations, long notes, long texts, long pictures, long files);
 
     [LoggerMessage(LogLevel.Warning,
-        "There is no erased.log in '{Folder}', so everything that was erased after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with --restored")]
+        "There is no erased.log in '{Folder}', so everything that was erased, revoked, withdrawn or cancelled after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with --restored")]
     private partial void NoFile(string folder);
 }

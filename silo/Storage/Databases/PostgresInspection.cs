@@ -40,6 +40,7 @@ internal static class PostgresInspection
                 Check(name, setting);
             }
 
+            await DemandRightToCreate(connection, cancellation);
             var isBehindPooler = await SessionOf(connection, cancellation) != connection.ProcessID;
             if (isBehindPooler)
             {
@@ -59,6 +60,19 @@ internal static class PostgresInspection
     {
         await using NpgsqlCommand command = new("SELECT pg_backend_pid()", connection);
         return (int)(await command.ExecuteScalarAsync(cancellation))!;
+    }
+
+    /// <summary>At some providers, the owner of a database does not own its schema. One that has the tables is left alone.</summary>
+    private static async Task DemandRightToCreate(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        var query = Statement.Of($"""
+            SELECT format('GRANT ALL ON SCHEMA %I TO %I', coalesce(current_schema(), 'public'), current_user) AS advice
+            WHERE to_regclass('schema_script') IS NULL AND NOT coalesce(has_schema_privilege(current_schema(), 'CREATE'), FALSE)
+            """);
+        if (await PostgresSession.Query(connection, null, [query], row => row.Text("advice"), cancellation) is [var advice])
+        {
+            throw new StartRefusedException($"The database role may not create tables: run {advice} in that database as its administrator.");
+        }
     }
 
     private static async Task<ConnectionLimits> ReadLimits(NpgsqlConnection connection, bool isBehindPooler, CancellationToken cancellation)

@@ -18,6 +18,9 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
     /// <summary>The SQLSTATE that the function <c>too_few_rows</c> raises.</summary>
     private const string TooFewRows = "NB001";
 
+    /// <summary>PostgreSQL ends a session with this before it reads the next statement.</summary>
+    private const string IdleInTransaction = "25P03";
+
     private static readonly ConcurrentDictionary<string, string> byPlace = [];
     private static readonly Statement commit = new("COMMIT", []);
 
@@ -116,6 +119,18 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         }
     }
 
+    /// <summary>
+    /// False if the connection ended. A pooler reports that with an error of its own, which the driver blames on the first
+    /// unanswered statement, although the commit may have run.
+    /// </summary>
+    internal static bool ProvesRollback(PostgresException error) => error switch
+    {
+        // PostgreSQL itself sends these, after the answers to all statements that it has run.
+        { SqlState: IdleInTransaction or PostgresErrorCodes.AdminShutdown } => true,
+        { SqlState: ['0', '8', ..] } => false,
+        _ => (error.InvariantSeverity ?? error.Severity) is not ("FATAL" or "PANIC"),
+    };
+
     /// <summary>The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit, and releases the locks.</summary>
     private static Statement Checked(BatchStatement step) => new(
         $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
@@ -150,7 +165,7 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
             await batch.ExecuteNonQueryAsync();
             return null;
         }
-        catch (PostgresException error) when (FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
+        catch (PostgresException error) when (ProvesRollback(error) && FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
         {
             hasFailedBeforeCommit = true;
             if (error.SqlState == TooFewRows)

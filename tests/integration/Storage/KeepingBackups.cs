@@ -68,6 +68,37 @@ public sealed class KeepingBackups : IAsyncLifetime
         Assert.Equal(["network.lock"], There);
     }
 
+    [Fact]
+    public async Task restores_the_newest_whole_one()
+    {
+        await Add(kept: 3);
+        await NextNight(kept: 3);
+        await NextNight(kept: 3);
+        await File.AppendAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
+        Directory.CreateDirectory(Path.Combine(folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
+        List<string> said = [];
+
+        var chosen = await RegularBackups.Choose(folder, clock.GetUtcNow().AddDays(2), said.Add, default);
+
+        Assert.Equal("2026-03-02T02-15-00Z", Path.GetFileName(chosen));
+        Assert.Matches("Skipped.*2026-03-03", said[0]);
+    }
+
+    [Fact]
+    public async Task keeps_the_newest_damaged_copy_beside_the_whole_ones()
+    {
+        await Add(kept: 1);
+        await using (var storage = await OpenStorage.Open(database!))
+        {
+            await storage.Run("UPDATE journal SET type = 'changed'");
+        }
+
+        await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 1));
+        await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 1));
+
+        Assert.Equal(["2026-03-01T02-15-00Z", "2026-03-03T02-15-00Z.damaged", "network.lock"], There);
+    }
+
     private Task NextNight(int kept)
     {
         clock.Step(TimeSpan.FromDays(1));

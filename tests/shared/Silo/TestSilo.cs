@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Sources;
@@ -26,6 +27,9 @@ internal static class TestSilo
         builder.Services.Replace(ServiceDescriptor.Singleton(Databases.WithLongLimits(settings.Storage)));
         builder.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = TimeSpan.FromMinutes(2));
         builder.Services.Replace(ServiceDescriptor.Singleton(new StatusTimeLimit(TimeSpan.FromMinutes(1))));
+
+        // Tests move their clock to let time pass, which is neither a jump nor downtime.
+        builder.Services.Replace(ServiceDescriptor.Singleton(new ClockLimits(TimeSpan.MaxValue, TimeSpan.MaxValue)));
         OnThisMachine.Stay(builder.Services);
     }
 

@@ -72,7 +72,7 @@ public class RefusingABackup
         {
             Assert.Equal(1, made);
             Assert.Contains("The event log in the copy is not intact", said, StringComparison.Ordinal);
-            Assert.Empty(Directory.GetFileSystemEntries(Path.GetDirectoryName(backup)!));
+            Assert.Equal([$"{backup}.damaged"], Directory.GetFileSystemEntries(Path.GetDirectoryName(backup)!));
             return;
         }
 

@@ -50,6 +50,15 @@ internal sealed class Collector : IAsyncDisposable
          group point.Long(4) by Hex(resource.One(1)) into process
          select process.Max()).Sum();
 
+    /// <summary>The last value of a gauge without attributes; null if none has come.</summary>
+    public double? Gauge(string name) =>
+        (from got in _got
+         where got.Path == "/v1/metrics"
+         from metric in got.Body.Of(1).SelectMany(it => it.Of(2)).SelectMany(it => it.Of(2))
+         where Encoding.UTF8.GetString(metric.One(1)) == name
+         from point in metric.One(5).Of(1)
+         select (double?)BitConverter.Int64BitsToDouble(point.Long(4)) + point.Long(6)).LastOrDefault();
+
     /// <summary>Starts one, at an address of this machine.</summary>
     public static async Task<Collector> Start(string address = "127.0.0.1")
     {

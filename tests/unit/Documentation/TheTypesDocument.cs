@@ -57,7 +57,8 @@ public partial class TheTypesDocument
 
     private static IEnumerable<string> Tasks()
     {
-        var source = string.Concat(Sources("grains.interfaces").Where(it => it.Contains("class WaitingTypes", StringComparison.Ordinal)));
+        var source = string.Concat(Sources("grains.interfaces").Where(
+            it => it.Contains("class WaitingTypes", StringComparison.Ordinal) || it.Contains("class RestoreTaskTypes", StringComparison.Ordinal)));
         var comments = Constant().Matches(source).ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
         Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary of one line."));
         return WaitingTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]} |");

@@ -6,6 +6,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Restores;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignUps;
@@ -116,7 +117,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
         return request.HasFormNumber && request.Id<ActivityId>() is { } id && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
             ? DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "ny-lenke")
-            : LostLinkPages.ForEndedLink(request);
+            : await LostSignUps.Explain(grains, renderer, request, cancellation) ?? LostLinkPages.ForEndedLink(request);
     }
 
     private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation)

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Outbound;
 
 namespace NetworkBackend.Sources.Following;
@@ -24,7 +25,8 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         offer is null || options.PublicAddress is null ? null
         : before is null || before.Offer != offer || SecretOf(source, before) is null || TokenOf(source, before) is null
             ? new(offer, secrets.Seal(NewToken(), AddressOf(source)), secrets.Seal(NewToken(), PurposeOf(source)), now) { Again = now + betweenAttempts }
-        : before.Again <= now ? before with { Asked = now, Again = now + betweenAttempts, Until = before.Until > now ? before.Until : null }
+        : before.Again <= now || before.Asked > now + ClockWatch.Tolerance
+            ? before with { Asked = now, Again = now + betweenAttempts, Until = before.Until > now ? before.Until : null }
         : before;
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>

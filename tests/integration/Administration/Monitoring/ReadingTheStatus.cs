@@ -59,7 +59,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
         var stored = storage.Database;
-        DatabaseProbe probe = new(stored, TestClock.Provider);
+        var probe = storage.Get<IDatabaseProbe>();
         var empty = await probe.Read(CancellationToken.None);
         Assert.Equal((new(0, null), null), (empty.Outbox, empty.LastBackup));
         Assert.Matches(@"^\d+\.\d+", empty.Version);
@@ -172,17 +172,19 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         public bool IsAway { get; set; }
 
         protected override void Add(IServiceCollection services) => services
-            .Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Failing(this, it.GetRequiredService<IDatabase>())))
-            .Replace(ServiceDescriptor.Singleton<IDatabaseProbe>(it => new Failing(this, it.GetRequiredService<IDatabase>())));
+            .Replace(ServiceDescriptor.Singleton<IReadModel>(it => ActivatorUtilities.CreateInstance<Failing>(it, this)))
+            .Replace(ServiceDescriptor.Singleton<IDatabaseProbe>(it => ActivatorUtilities.CreateInstance<Failing>(it, this)));
     }
 
-    private sealed class Failing(WithOutages gateway, IDatabase database) : IReadModel, IDatabaseProbe
+    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics upkeep) : IReadModel, IDatabaseProbe
     {
         public DatabaseEngine Engine => DatabaseEngine.Sqlite;
 
+        public DiskStatus Disk => upkeep.DiskStatus();
+
         private IDatabase Reached => gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
 
-        public Task<DatabaseFacts> Read(CancellationToken cancellation) => new DatabaseProbe(Reached, TestClock.Provider).Read(cancellation);
+        public Task<DatabaseFacts> Read(CancellationToken cancellation) => new DatabaseProbe(Reached, upkeep, TestClock.Provider).Read(cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
             Query(Statement.Of(sql), view, cancellation);

@@ -31,7 +31,7 @@ public class RestoringWhatWasErased
             await Erase(silo.Grains, registration);
             await ErasedFiles.Erase(silo);
             await ErasedFiles.AreGone(silo);
-            await Waiting.Until(() => Task.FromResult(Lines(database).Length == 6));
+            await Waiting.Until(() => Task.FromResult(Lines(database).Count(it => LoggedRemoval.Parse(it) is null) == 6));
         }
 
         await restore();

@@ -61,6 +61,29 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
+    public async Task does_not_disable_a_webhook_for_days_without_attempts(DatabaseKind kind)
+    {
+        await using var receiver = await Receiver.Start();
+        receiver.Answers = _ => Task.FromResult(503);
+        await using var database = await Databases.Fresh(kind);
+        SetClock clock = new(begin);
+        await using var silo = await Started(database, clock);
+        await Registered(silo, receiver);
+        await Changes(silo, "En");
+        for (var attempts = 1; attempts <= 3; attempts++)
+        {
+            await Waiting.Until(async () =>
+            {
+                await silo.Grains.Webhook(id).Deliver(none);
+                return (await Only(silo)).Attempts == attempts;
+            });
+            clock.Now += TimeSpan.FromDays(7);
+        }
+
+        Assert.Equal(WebhookState.Active, (await silo.Grains.Webhook(id).Get(editor, none)).Value!.State);
+    }
+
+    [Theory, OnDatabases]
     public async Task tells_what_changed_before_anybody_first_looked(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();

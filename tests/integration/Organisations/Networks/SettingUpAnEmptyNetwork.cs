@@ -28,6 +28,8 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         }
 
         await ChooseMembers(admin);
+        Assert.Equal("Ta den første sikkerhetskopien", NextStep(admin));
+        await admin.Press("Vi tar kopier på en annen måte");
         Assert.Null(NextStep(admin));
         Assert.Contains("Mangler første innlogging, telefonnummer, adresse og åpningstider", admin.Text, StringComparison.Ordinal);
 

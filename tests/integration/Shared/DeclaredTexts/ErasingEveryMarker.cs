@@ -63,7 +63,7 @@ public class ErasingEveryMarker
         var restore = await Copy(database);
         await IsErasedAfter("the erasure", await SiloHost.Start(database, with: clock.Set), story.Erase);
         await restore();
-        await IsErasedAfter("the restore", await StartRestored(database), MarkedStory.HasPlaceholders);
+        await IsErasedAfter("the restore", await StartRestored(database, clock), MarkedStory.HasPlaceholders);
 
         async Task IsErasedAfter(string what, SiloHost silo, Func<SiloHost, Task> step)
         {

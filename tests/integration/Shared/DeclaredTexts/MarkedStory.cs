@@ -10,6 +10,7 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.UnsavedTexts;
 using NetworkBackend.Updates;
@@ -67,9 +68,13 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     /// <summary>What lost its only title in the restore has another one.</summary>
     public static async Task HasPlaceholders(SiloHost silo)
     {
+        // What the clock had erased is erased by the clock again.
+        var now = silo.Get<TimeProvider>().GetUtcNow();
+        await Waiting.Until(async () =>
+            (await silo.Get<IReadModel>().Query($"SELECT stream FROM due WHERE at <= {now}", row => row.Text("stream"), default)).IsEmpty);
         Assert.Equal("Uten tittel", (await Done(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title);
         Assert.Equal("Uten tittel", (await Done(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
-        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it => it.Offering == group);
+        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it => it.Type == "restore.texts");
         Assert.Contains(await silo.Grains.HelpWordQueries.Find("krise", "nb", default), it => it.Target == "116 123");
         Assert.NotEmpty(await silo.Grains.HelpWordQueries.Find("rus", "nb", default));
     }

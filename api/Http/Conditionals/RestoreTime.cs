@@ -1,0 +1,42 @@
+namespace NetworkBackend.Api.Http.Conditionals;
+
+/// <summary>When the database was last restored. Versions repeat after that, so whatever clients compare has to include it.</summary>
+/// <param name="grains">Asks a silo.</param>
+/// <param name="clock">The clock.</param>
+/// <param name="ownSilo">The silo of this process, which no restore leaves running; null in a gateway without one.</param>
+internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null) : ISingleton
+{
+    /// <summary>No restore is as quick as this.</summary>
+    private static readonly TimeSpan holds = TimeSpan.FromSeconds(1);
+
+    private volatile Known? known;
+
+    public static ValueTask<DateTimeOffset?> Of(HttpContext http) =>
+        http.RequestServices.GetRequiredService<RestoreTime>().Get(http.RequestAborted);
+
+    /// <summary>Null if it never was.</summary>
+    public async ValueTask<DateTimeOffset?> Get(CancellationToken cancellation)
+    {
+        if (known is { } last && (ownSilo is not null || clock.GetElapsedTime(last.Asked) < holds))
+        {
+            return last.Time;
+        }
+
+        try
+        {
+            known = new(await grains.Installation.RestoredAt(cancellation), clock.GetTimestamp());
+        }
+        catch (Exception error) when (error is OrleansException or TimeoutException)
+        {
+            // The request itself has succeeded, and must not fail for its tag.
+        }
+
+        return known?.Time;
+    }
+
+    /// <summary>A version's tag that differs from all before the restore. <c>If-Match</c> reads the same version from it.</summary>
+    public async ValueTask<EntityTag> Mark(EntityTag tag, CancellationToken cancellation) =>
+        await Get(cancellation) is { } restored ? new($"{tag.Value[..^1]}-r{restored.ToUnixTimeSeconds()}\"") : tag;
+
+    private sealed record Known(DateTimeOffset? Time, long Asked);
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Restores;
+
+/// <summary>The time whose changes a restore has lost.</summary>
+/// <param name="From">The last time that the backup knows of.</param>
+/// <param name="Until">The first start after the restore.</param>
+[GenerateSerializer, Immutable, Alias("lost-period")]
+public sealed partial record LostPeriod(DateTimeOffset From, DateTimeOffset Until);
+
+/// <summary>One thing that staff have to look at after a restore.</summary>
+/// <param name="Type">The type of its task, one of <see cref="RestoreTaskTypes"/>.</param>
+/// <param name="Title">The period, the item with its emptied field, or the activity.</param>
+/// <param name="Page">Its address within the organisation's desk.</param>
+/// <param name="Registration">The participant whose contact detail or link was removed.</param>
+/// <param name="Activity">The activity of that participant.</param>
+[GenerateSerializer, Immutable, Alias("restore-note")]
+public sealed partial record RestoreNote(
+    string Type, string Title, string Page, RegistrationId? Registration = null, ActivityId? Activity = null);
+
+/// <summary>A step that the last restore has repeated.</summary>
+/// <param name="Resource">The type and id of what it changed, e.g. <c>key key-abc</c>.</param>
+/// <param name="Step">The step, as <c>erased.log</c> has it.</param>
+[GenerateSerializer, Immutable, Alias("repeated-step")]
+public sealed partial record RepeatedStep(string Resource, string Step);
+
+/// <summary>The types of tasks after a restore. The values are public and never change.</summary>
+public static class RestoreTaskTypes
+{
+    /// <summary>Enter again what was changed in the lost period.</summary>
+    public const string Check = "restore.check";
+
+    /// <summary>Write the fields again that were emptied.</summary>
+    public const string Texts = "restore.texts";
+
+    /// <summary>Ask participants for contact details that were removed, or give them a new link.</summary>
+    public const string Contacts = "restore.contacts";
+
+    /// <summary>The address of their page within an organisation's desk.</summary>
+    public const string Page = "gjenoppretting";
+
+    /// <summary>All of them.</summary>
+    public static ImmutableArray<string> All { get; } = [Check, Contacts, Texts];
+}
+
+/// <summary>What people have to know and do after a restore. Stateless; any key works.</summary>
+[Alias("restores"), GrainKey('q', "restores")]
+public interface IRestoresGrain : IGrainWithStringKey
+{
+    /// <summary>Returns what an organisation has yet to look at, in a language. Empty for others than its staff.</summary>
+    [Alias("notes")]
+    Task<ImmutableArray<RestoreNote>> Notes(
+        Caller by, OrganisationId organisation, string language, CancellationToken cancellation);
+
+    /// <summary>Ends an organisation's task of a type. For its editors.</summary>
+    [Alias("answer")]
+    Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
+
+    /// <summary>Returns the steps that the last restore has repeated, in their order. Empty for others than operators.</summary>
+    [Alias("repeated")] Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, CancellationToken cancellation);
+}

@@ -1,0 +1,62 @@
+using NetworkBackend.Restores;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Activities.Access;
+
+/// <summary>Corrected contact details and replaced private links. The old ones may belong to a stranger, and the new ones are lost.</summary>
+internal static class ContactRemovals
+{
+    private const string EmailCorrected = "email-corrected";
+    private const string PhoneCorrected = "phone-corrected";
+    private const string LinksEnded = "links-ended";
+    private const string SeatLinkEnded = "seat-link-ended";
+
+    public static Removal OfLinks(RegistrationId id, bool isSeatOnly) => new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
+
+    /// <summary>The steps of a correction that has ended the links.</summary>
+    public static IEnumerable<Removal> OfCorrection(RegistrationId id, RegistrantDetails was, RegistrantDetails now)
+    {
+        if (was.Email is not null && Contact.HasOtherAddress(was, now))
+        {
+            yield return new(EmailCorrected, id.Value);
+        }
+
+        if (Contact.HasOtherNumber(was, now))
+        {
+            yield return new(PhoneCorrected, id.Value);
+        }
+
+        yield return OfLinks(id, isSeatOnly: false);
+    }
+
+    public static Decision<ActivityEvent> Repeat(Activity activity, Removal removal, RemovalContext context)
+    {
+        if (StatementOf(removal, context.Now) is not { } statement || activity.Seats.Find(new(removal.Subject)) is not { } seat)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var told = seat.IsActive ? activity.Organisers : [];
+        var tasks = told.Select(it => RemovalRows.AddTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject));
+        Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
+        return replaced with { Personal = [statement with { Erases = true }, .. tasks] };
+    }
+
+    /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>
+    private static Statement? StatementOf(Removal removal, DateTimeOffset now)
+    {
+        var id = removal.Subject;
+        var salt = $"restored {now:O}";
+        return removal.Kind switch
+        {
+            EmailCorrected => Statement.Of($"UPDATE registrant SET email = NULL, email_digest = NULL WHERE registration = {id}"),
+            PhoneCorrected => Statement.Of($"UPDATE registrant SET phone = NULL, phone_digest = NULL WHERE registration = {id}"),
+            SeatLinkEnded => Statement.Of($"UPDATE registrant SET seat_link = NULL, seat_salt = {salt} WHERE registration = {id}"),
+            LinksEnded => Statement.Of($"""
+                UPDATE registrant SET link = NULL, link_salt = {salt}, seat_link = NULL, seat_salt = {salt} WHERE registration = {id}
+                """),
+            _ => null,
+        };
+    }
+}

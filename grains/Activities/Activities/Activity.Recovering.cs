@@ -1,0 +1,37 @@
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>What becomes of registrations after a restore and after downtime.</summary>
+internal sealed partial record Activity
+{
+    /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
+    public Decision<ActivityEvent> CancelAgain(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
+        Seats.Find(id) is { State: not RegistrationState.Cancelled } who ? Ended(who, cause, now) : Decision.AlreadySo;
+
+    /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
+    /// <param name="resumed">The end of the downtime.</param>
+    /// <param name="renewed">The ends of the times that began again before. These run out.</param>
+    /// <param name="now">The current time.</param>
+    public Decision<ActivityEvent> RenewAnswers(
+        DateTimeOffset resumed, IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed, DateTimeOffset now)
+    {
+        if (!IsTaking(now))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var given = SeatAllocation.Nothing(Seats);
+        foreach (var who in Seats.EndedBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil))))
+        {
+            given = given.Put(who with
+            {
+                OfferUntil = who.OfferUntil <= resumed ? Giving(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
+                ChooseUntil = who.ChooseUntil <= resumed ? ChooseBy(now) : who.ChooseUntil,
+            });
+        }
+
+        return Recorded(given);
+    }
+}

@@ -1,0 +1,37 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>What protects participants from downtime and from a restore.</summary>
+internal sealed partial class ActivityGrain
+{
+    protected override async Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation)
+    {
+        var renewed = await registrants.Renewed(Id, cancellation);
+        Command command = new(Caller.System, $"{Id}:renew@{Journal.Durable.Version}", "");
+        var outcome = await Record(command, Decide, AppendExtras.Silent, cancellation);
+        if (!outcome.Succeeded)
+        {
+            // Another call is renewing them, and they must not expire meanwhile.
+            throw StorageException.Contended();
+        }
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            var decision = activity.RenewAnswers(resumed, renewed, Clock.Now());
+            var changes = decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes).ToArray();
+            var marks = changes.Select(it => Statement.Of(
+                $"UPDATE registrant SET renewed_until = {it.OfferUntil ?? it.ChooseUntil} WHERE registration = {it.Registration.Value}"));
+
+            // Other changes of a seat send their own notice.
+            var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
+            var mail = ParticipantMail.Tell(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
+            return decision with { Personal = [.. marks, .. mail] };
+        }
+    }
+
+    private Statement Logged(Removal removal) => RemovalRows.Log(Journal.Stream, removal, Clock.Now());
+}

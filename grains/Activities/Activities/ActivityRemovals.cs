@@ -1,0 +1,70 @@
+using NetworkBackend.Activities.Access;
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Cancelled, postponed and unlisted activities, organisers and partners that left, and ended seats and links.</summary>
+internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
+{
+    private const string Cancelled = "cancelled";
+    private const string Postponed = "postponed";
+    private const string Unlisted = "unlisted";
+    private const string OrganiserLeft = "organiser-left";
+    private const string PartnerRemoved = "partner-removed";
+    private const string DoorLinkEnded = "door-link-ended";
+    private const string RegistrationCancelled = "registration-cancelled";
+
+    public IEnumerable<Removal> In(Transition<Activity, ActivityEvent> change)
+    {
+        var (before, after) = (change.Before, change.After);
+        var cancellations =
+            from seat in change.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes)
+            where seat is { State: RegistrationState.Cancelled, Cause: SeatCause.Withdrawal or SeatCause.Removal }
+            select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.Word()}");
+        return
+        [
+            .. Removal.When(Cancelled, before.Halt == ActivityHalt.Cancelled, after.Halt == ActivityHalt.Cancelled),
+            .. Removal.When(Postponed, before.Halt == ActivityHalt.Postponed, after.Halt == ActivityHalt.Postponed),
+            .. Removal.When(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
+            .. Removal.Lost(OrganiserLeft, before.Others.Parties, after.Others.Parties),
+            .. Removal.Regained(OrganiserLeft, before.Others.Accepted, after.Others.Accepted),
+            .. Removal.OfList(PartnerRemoved, before.Facts.Profile.Partners.Select(NameOf), after.Facts.Profile.Partners.Select(NameOf)),
+            .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
+            .. cancellations,
+        ];
+    }
+
+    public Decision<ActivityEvent> Repeat(Activity state, Removal removal, RemovalContext context)
+    {
+        var facts = state.Facts!;
+        var partners = facts.Profile.Partners.RemoveAll(it => NameOf(it) == removal.Subject);
+        return removal.Kind switch
+        {
+            Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
+            Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
+            Unlisted => Write(facts with { IsUnlisted = true }),
+            PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
+            OrganiserLeft => state.Leave(Caller.System, new(removal.Subject)),
+            DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
+            RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
+            _ => ContactRemovals.Repeat(state, removal, context),
+        };
+
+        Decision<ActivityEvent> Write(ActivityFacts changed) =>
+            changed == facts ? Decision.AlreadySo : new ActivityChanged(changed, state.Rules, context.Now);
+    }
+
+    private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.Word()}";
+
+    /// <summary>The other organisers were told the first time.</summary>
+    private static Decision<ActivityEvent> Halt(Activity activity, ActivityShape to, DateTimeOffset now)
+    {
+        var reason = RemovalContext.Reason;
+        ShapeChange change = new(to, Reason: reason.Body, Starts: null, Ends: null, Physical: null, Digital: null, Unanswered: activity.Unanswered);
+        var decision = activity.Reshape(Caller.System, basedOn: null, change, reason.Hash, now);
+        return decision with { Events = [.. decision.Events.Select(it => it is ActivityReshaped told ? told with { Told = null } : it)] };
+    }
+}

@@ -1,0 +1,31 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Installations;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Monitoring;
+
+[GrainType("maintenance"), StatelessWorker, Reentrant]
+internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store, TimeProvider clock) : Grain, IMaintenanceGrain
+{
+    /// <summary>The row of <c>installation</c> with the time of the declaration.</summary>
+    public const string BackupsElsewhere = "backups-elsewhere";
+
+    public async Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation) =>
+        by.IsOperator ? await clockWatch.Confirm(seen, cancellation) : StatusRefusals.NotAnOperator;
+
+    public async Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation)
+    {
+        if (!by.IsOperator)
+        {
+            return StatusRefusals.NotAnOperator;
+        }
+
+        var now = clock.Now();
+        var declaration = areElsewhere ? InstallationTimes.Set(BackupsElsewhere, now) : InstallationTimes.Clear(BackupsElsewhere);
+        await store.Write([declaration], now, cancellation);
+        return null;
+    }
+}

@@ -1,0 +1,33 @@
+using NetworkBackend.Attention;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Restores;
+
+/// <summary>The titles of the tasks after a restore. They are also in e-mails and in the API.</summary>
+internal static class RestoreWording
+{
+    /// <summary>A task has one title for both Bokmål and Nynorsk.</summary>
+    public static string Lost(LostPeriod period, Phrases say) =>
+        $"{say["Tapt", "Lost"]}: {MailDates.Time(period.From, say)} – {MailDates.Time(period.Until, say)}";
+
+    /// <summary>The name of a <see cref="FieldText.Field"/>.</summary>
+    public static string Field(string field, Phrases say) => field.Split(',') switch
+    {
+        [FieldText.Title, var language] => say["tittel", "title"] + Unless("nb", language),
+        [FieldText.Body, var language] => say["tekst", "text"] + Unless("nb", language),
+        [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
+        ["price"] => say["pris", "price"],
+        ["place.venue"] => say["hus eller rom", "building or room"],
+        ["place.address"] => say["adresse", "address"],
+        ["firstTime" or "firstVisit"] => say["første besøk", "first visit"],
+        ["purpose"] => say["formål", "purpose"],
+        ["contact" or "recoveryContacts"] => say["kontakt", "contact"],
+        ["summary"] => say["omtale", "summary"],
+        ["site"] => say["nettside", "website"],
+        ["entries"] => say["alle ord", "all words"],
+        _ => field,
+    };
+
+    private static string Unless(string usual, string language) => language == usual ? "" : $" ({language})";
+}

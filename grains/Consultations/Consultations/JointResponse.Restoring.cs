@@ -1,0 +1,15 @@
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>What a restore does to a response.</summary>
+internal sealed partial record JointResponse
+{
+    /// <summary>The verdict that replaced the signature is lost, so the party is asked again, as after a change of the section.</summary>
+    public Decision<ConsultationEvent> LapseSignature(OrganisationId party, int section)
+    {
+        var verdict = Verdicts.Single(it => it.Centre == party);
+        return Judge(verdict with { Read = verdict.Read.RemoveAll(it => it.Number == section) });
+    }
+}

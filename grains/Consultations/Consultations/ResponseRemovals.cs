@@ -1,0 +1,43 @@
+using System.Globalization;
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Abandoned responses, and signatures that were taken back.</summary>
+internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEvent>
+{
+    private const string Abandoned = "abandoned";
+    private const string SignatureWithdrawn = "signature-withdrawn";
+
+    public IEnumerable<Removal> In(Transition<Consultation, ConsultationEvent> change)
+    {
+        var (before, after) = (change.Before.Response, change.After.Response);
+        return
+        [
+            // Without a reason, only a deadline has abandoned it.
+            .. change.Events.Where(it => it is ResponseAbandoned { ReasonHash: not null }).Select(_ => new Removal(Abandoned)),
+            .. change.Events.OfType<ResponseReopened>().Select(_ => new Removal(Abandoned) { IsReversed = true }),
+            .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
+        ];
+    }
+
+    public Decision<ConsultationEvent> Repeat(Consultation state, Removal removal, RemovalContext context)
+    {
+        var response = state.Response;
+        return removal.Kind switch
+        {
+            Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
+            SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
+                response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),
+            _ => Decision.AlreadySo,
+        };
+    }
+
+    private static IEnumerable<string> Signatures(JointResponse response) =>
+        from verdict in response.Verdicts
+        where verdict.IsSignature
+        from section in verdict.Read.Select(it => it.Number).Except(verdict.Except)
+        select $"{verdict.Centre},{section}";
+}

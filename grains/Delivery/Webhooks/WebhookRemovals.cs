@@ -1,0 +1,27 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Webhooks;
+
+/// <summary>Webhooks that their owners have disabled or removed.</summary>
+internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
+{
+    private const string Disabled = "disabled";
+    private const string Removed = "removed";
+
+    public IEnumerable<Removal> In(Transition<Webhook, WebhookEvent> change) =>
+    [
+        .. Removal.When(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
+        .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
+    ];
+
+    public Decision<WebhookEvent> Repeat(Webhook state, Removal removal, RemovalContext context) => removal.Kind switch
+    {
+        Disabled when state.IsActive => new WebhookDisabled(Code: null),
+        Removed => state.Remove(Caller.System) with { Personal = DeliveryLog.Forget(new(context.Id)) },
+        _ => Decision.AlreadySo,
+    };
+
+    private static bool IsDisabledByOwner(Webhook webhook) => webhook is { State: WebhookState.Disabled, Reason: null };
+}

@@ -1,0 +1,16 @@
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Pages;
+
+/// <summary>Removed pages.</summary>
+internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
+{
+    private const string Removed = "removed";
+
+    public IEnumerable<Removal> In(Transition<EditablePage, PageEvent> change) =>
+        Removal.When(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
+
+    public Decision<PageEvent> Repeat(EditablePage state, Removal removal, RemovalContext context) =>
+        state.Texts.IsEmpty ? Decision.AlreadySo : new PageRemoved();
+}

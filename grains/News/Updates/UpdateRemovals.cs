@@ -1,0 +1,73 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Withdrawn updates, deleted and unscheduled drafts, ended consents, and networks that an update has left.</summary>
+internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
+{
+    private const string Withdrawn = "withdrawn";
+    private const string Deleted = "deleted";
+    private const string Unscheduled = "unscheduled";
+    private const string ConsentEnded = "consent-ended";
+    private const string InvitationEnded = "invitation-ended";
+    private const string NetworkRemoved = "network-removed";
+    private const string RemovedByNetwork = "removed-by-network";
+
+    public IEnumerable<Removal> In(Transition<Update, UpdateEvent> change)
+    {
+        // The server changes an announcement when its activity changes, and does so again when that change is repeated.
+        if (change.By == Caller.System)
+        {
+            return [];
+        }
+
+        var (before, after) = (change.Before, change.After);
+        return
+        [
+            .. Removal.Lost(RemovedByNetwork, after.RemovedFrom, before.RemovedFrom),
+            .. Removal.When(Withdrawn, before.State == UpdateState.Withdrawn, after.State == UpdateState.Withdrawn),
+            .. Removal.When(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
+            .. Removal.OfList(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
+            .. Removal.Lost(ConsentEnded, before.Others.Parties, after.Others.Parties),
+            .. Removal.Regained(ConsentEnded, before.Accepted, after.Accepted),
+            .. Removal.OfList(NetworkRemoved, before.Said.Networks, after.Said.Networks),
+            .. after.State == UpdateState.Published ? [] : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
+        ];
+    }
+
+    public Decision<UpdateEvent> Repeat(Update state, Removal removal, RemovalContext context) => removal.Kind switch
+    {
+        _ when state.State == UpdateState.Withdrawn => Decision.AlreadySo,
+        Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
+        Deleted => state.Delete(state.SystemEditor, context.Now),
+        Unscheduled => state.Unschedule(state.SystemEditor),
+        InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(new(removal.Subject)),
+        ConsentEnded => EndConsent(state, new(removal.Subject)),
+        RemovedByNetwork => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
+        NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
+        _ => Decision.AlreadySo,
+    };
+
+    private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) => update.Others.Of(party) switch
+    {
+        ConsentState.Accepted => new ConsentGiven(party, ConsentState.Withdrawn),
+        ConsentState.Invited => new ConsentGiven(party, ConsentState.Declined),
+        _ => Decision.AlreadySo,
+    };
+
+    private static Decision<UpdateEvent> Leave(Update update, NetworkId network, DateTimeOffset now)
+    {
+        if (!update.Said.Networks.Contains(network))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var said = update.Said with { Networks = update.Said.Networks.Remove(network) };
+        return update.State == UpdateState.Published ? new UpdateRevised(update.Revision + 1, said, now) : new UpdateEdited(said);
+    }
+}

@@ -1,0 +1,35 @@
+using System.Globalization;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Keys;
+
+/// <summary>Revoked and replaced keys, ended sessions and used sign-in links.</summary>
+internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
+{
+    private const string Revoked = "revoked";
+    private const string Replaced = "replaced";
+
+    public IEnumerable<Removal> In(Transition<ApiKey, KeyEvent> change) =>
+    [
+        .. change.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
+        .. change.Events.OfType<KeyRotated>().Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
+    ];
+
+    public Decision<KeyEvent> Repeat(ApiKey state, Removal removal, RemovalContext context)
+    {
+        if (state.Revoked is not null)
+        {
+            return Decision.AlreadySo;
+        }
+
+        if (removal is not { Kind: Replaced, Parts: [var successor, var seconds] })
+        {
+            return new KeyRevoked(context.Now);
+        }
+
+        // The successor is lost, so a program needs the old key for the rest of the overlap.
+        var until = DateTimeOffset.FromUnixTimeSeconds(long.Parse(seconds, CultureInfo.InvariantCulture));
+        return until > context.Now ? new KeyRotated(new(successor), until) : new KeyRevoked(context.Now);
+    }
+}

@@ -1,0 +1,57 @@
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.UnsavedTexts;
+
+namespace NetworkBackend.Persons;
+
+/// <summary>Removed and lowered roles, and unlinked sign-ins. An erased person is in the log as an erasure.</summary>
+internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
+{
+    private const string RoleRemoved = "role-removed";
+    private const string SignInUnlinked = "sign-in-unlinked";
+
+    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change) => change.After.IsErased ? [] :
+    [
+        .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
+
+        // Never reversed: the identity that is linked later can be another one.
+        .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
+    ];
+
+    public Decision<PersonEvent> Repeat(Person state, Removal removal, RemovalContext context) => removal.Kind switch
+    {
+        RoleRemoved when Roles(state).Contains(removal.Subject) => Lower(removal, new(context.Id)),
+        SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => Unlink(removal.Subject, context.Id),
+        _ => Decision.AlreadySo,
+    };
+
+    /// <summary>A role includes the lower ones, so a former leader who returns as a reader gets only that back.</summary>
+    private static IEnumerable<string> Roles(Person person) =>
+        from authority in person.Authorities
+        from role in new[] { Role.Reader, Role.Editor, Role.Leader }
+        where role <= authority.Role
+        select $"{authority.Organisation},{RoleName.Of(role)}";
+
+    private static Decision<PersonEvent> Lower(Removal removal, PersonId person)
+    {
+        OrganisationId organisation = new(removal.Parts[0]);
+        var left = Enum.Parse<Role>(removal.Parts[1], ignoreCase: true) - 1;
+        if (left != Role.None)
+        {
+            return new AuthorityGranted(organisation, left);
+        }
+
+        Decision<PersonEvent> revoked = new AuthorityRevoked(organisation);
+        return revoked with { Personal = [AttentionGrain.Forget(person, organisation), UnsavedTextGrain.Forget(person, organisation)] };
+    }
+
+    private static Decision<PersonEvent> Unlink(string issuer, string person)
+    {
+        Decision<PersonEvent> unlinked = new IdentityUnlinked(issuer);
+        var deletion = Statement.Of($"DELETE FROM identity WHERE person = {person} AND issuer = {issuer}");
+        return unlinked with { Personal = [deletion with { Erases = true }] };
+    }
+}

@@ -1,0 +1,145 @@
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Monitoring;
+using NetworkBackend.Shared.Installations;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Shared.Calendars;
+
+/// <summary>When the server doubts its clock, and when it counts as having been down.</summary>
+/// <param name="Jump">A clock that is further ahead of the last trusted time is doubted.</param>
+/// <param name="Downtime">A longer gap is downtime. A running server notes the time several times within it.</param>
+internal sealed record ClockLimits(TimeSpan Jump, TimeSpan Downtime)
+{
+    public static ClockLimits Usual { get; } = new(TimeSpan.FromDays(30), TimeSpan.FromMinutes(3));
+}
+
+/// <summary>Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored there.</summary>
+internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store, ClockLimits limits, TimeProvider clock, ILogger<ClockWatch> log)
+    : ISingleton
+{
+    /// <summary>A clock that differs more than this from the expected time has been set.</summary>
+    public static readonly TimeSpan Tolerance = TimeSpan.FromHours(1);
+
+    private const string Trusted = "clock-trusted";
+    private const string Resumed = "clock-resumed";
+    private static readonly TimeSpan steadyRun = TimeSpan.FromDays(1);
+
+    private volatile Reading? _trusted;
+    private volatile Reading? _firstDoubted;
+
+    /// <summary>True if the clock is too far ahead of what the last <see cref="Check"/> found. It needs no query.</summary>
+    public bool IsDoubted => clock.GetUtcNow() - _trusted?.Time > limits.Jump;
+
+    /// <summary>The time for deletion by age: it stands still while the clock is doubted.</summary>
+    public DateTimeOffset TrustedNow => IsDoubted ? _trusted!.Time : clock.Now();
+
+    /// <summary>The last trusted time, or that of the last event if an earlier release has stored none.</summary>
+    public static async Task<DateTimeOffset?> LastKnown(IReadModel readModel, CancellationToken cancellation)
+    {
+        if (await InstallationTimes.Read(readModel, Trusted, cancellation) is { } trusted)
+        {
+            return trusted;
+        }
+
+        var last = await readModel.Query($"SELECT at FROM journal ORDER BY position DESC LIMIT 1", row => row.TimeOrNull("at"), cancellation);
+        return last.FirstOrDefault();
+    }
+
+    /// <summary>Returns true, and notes the time, if the clock can be trusted.</summary>
+    public async Task<bool> Check(CancellationToken cancellation)
+    {
+        var trusted = await Stored(cancellation);
+        var now = clock.Now();
+        if (now - trusted > limits.Jump && !HasRunSteadily(trusted, now))
+        {
+            _trusted = new(trusted, clock.GetTimestamp());
+            return false;
+        }
+
+        await Trust(trusted, now, cancellation);
+        return true;
+    }
+
+    /// <summary>Trusts the clock if it still shows about the time that an operator has seen.</summary>
+    public async Task<bool> Confirm(DateTimeOffset seen, CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        if ((now - seen).Duration() > Tolerance)
+        {
+            return false;
+        }
+
+        await Trust(await Stored(cancellation), now, cancellation);
+        return true;
+    }
+
+    /// <summary>What operators see. It writes nothing, so it also works on a full disk.</summary>
+    public async Task<ClockStatus> Status(CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        var trusted = await LastKnown(readModel, cancellation) ?? now;
+        return new(now, trusted, IsDoubted: now - trusted > limits.Jump);
+    }
+
+    /// <summary>When the last downtime or doubt ended; null if there was none.</summary>
+    public Task<DateTimeOffset?> ResumedAt(CancellationToken cancellation) => InstallationTimes.Read(readModel, Resumed, cancellation);
+
+    private async Task<DateTimeOffset> Stored(CancellationToken cancellation)
+    {
+        if (await InstallationTimes.Read(readModel, Trusted, cancellation) is { } trusted)
+        {
+            return trusted;
+        }
+
+        // Stored at once, because later events can have a wrong time.
+        var first = await LastKnown(readModel, cancellation) ?? clock.Now();
+        await store.Write([InstallationTimes.Set(Trusted, first)], clock.Now(), cancellation);
+        return first;
+    }
+
+    private async Task Trust(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var gap = (now - before).Duration();
+        if (gap > limits.Downtime)
+        {
+            await store.Write([InstallationTimes.Set(Trusted, now), InstallationTimes.Set(Resumed, now)], now, cancellation);
+        }
+        else if (gap > limits.Downtime / 4)
+        {
+            await store.Write([InstallationTimes.Set(Trusted, now)], now, cancellation);
+        }
+
+        _trusted = new(now, clock.GetTimestamp());
+        if (_firstDoubted is not null)
+        {
+            _firstDoubted = null;
+            TrustedAgain(now);
+        }
+    }
+
+    /// <summary>Measured without the doubted clock. Another jump or a restart begins the day again.</summary>
+    private bool HasRunSteadily(DateTimeOffset trusted, DateTimeOffset now)
+    {
+        if (_firstDoubted is { } first)
+        {
+            var elapsed = clock.GetElapsedTime(first.Timestamp);
+            if ((now - first.Time - elapsed).Duration() <= Tolerance)
+            {
+                return elapsed >= steadyRun;
+            }
+        }
+
+        _firstDoubted = new(now, clock.GetTimestamp());
+        Doubted(now, trusted);
+        return false;
+    }
+
+    [LoggerMessage(LogLevel.Warning,
+        "The clock shows {Now:u}, but the last trusted time is {Trusted:u}. Deadlines and deletion by age wait for a day. Correct the clock, or confirm it at /drift")]
+    private partial void Doubted(DateTimeOffset now, DateTimeOffset trusted);
+
+    [LoggerMessage(LogLevel.Information, "The clock is trusted again at {Now:u}. Deadlines and deletion by age go on")]
+    private partial void TrustedAgain(DateTimeOffset now);
+
+    private sealed record Reading(DateTimeOffset Time, long Timestamp);
+}

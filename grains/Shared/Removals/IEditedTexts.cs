@@ -1,0 +1,29 @@
+using System.Collections.Immutable;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Shared.Removals;
+
+/// <summary>
+/// The fields of a concept whose edits delete the texts that they replace. A restore empties only those from which words
+/// were removed. Pure, and found by type.
+/// </summary>
+internal interface IEditedTexts<TState, TEvent>
+{
+    /// <summary>True if some edits keep the earlier version, so that a later edit deletes several.</summary>
+    bool KeepsVersions => false;
+
+    /// <summary>Gives those who write the texts a task about an emptied field.</summary>
+    Statement AddTask(TState state, RemovalContext context, string field);
+
+    /// <summary>The texts that the state names by their hashes.</summary>
+    IEnumerable<string> Hashes(TState state) => [];
+
+    /// <summary>For a concept with <see cref="Journals.EventTexts"/>: the event that lists erased texts.</summary>
+    IEnumerable<TEvent> Redaction(ImmutableArray<string> hashes) => [];
+
+    IEnumerable<FieldText> Fields(TState state, ImmutableDictionary<string, StoredText> texts, DateOnly today);
+
+    /// <summary>The event that empties a field, and all texts that the item has afterwards.</summary>
+    (TEvent Change, ImmutableArray<StoredText> Texts) Empty(
+        TState state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now);
+}

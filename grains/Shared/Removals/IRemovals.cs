@@ -1,0 +1,32 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Shared.Removals;
+
+/// <summary>How a concept takes something away, and how a restore does it again. Pure, and found by type.</summary>
+internal interface IRemovals<TState, TEvent>
+{
+    /// <summary>The steps that a command takes or reverses. Not called for the command that creates the item.</summary>
+    IEnumerable<Removal> In(Transition<TState, TEvent> change);
+
+    /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
+    Decision<TEvent> Repeat(TState state, Removal removal, RemovalContext context);
+}
+
+/// <summary>What one command changes.</summary>
+internal sealed record Transition<TState, TEvent>(
+    TState Before, ImmutableArray<TEvent> Events, TState After, Caller By, DateOnly Today);
+
+/// <summary>The stream in which a step is repeated, and the current time.</summary>
+internal sealed record RemovalContext(string Stream, DateTimeOffset Now)
+{
+    /// <summary>Stands in for the reason that staff gave, which is lost. Events can name its hash.</summary>
+    public static StoredText Reason { get; } = WrittenText.Of("", "Begrunnelsen gikk tapt ved en teknisk feil.");
+
+    public string Id => GrainAccess.IdOfStream(Stream);
+
+    public DateOnly Today => Oslo.DayOf(Now);
+}

@@ -1,0 +1,113 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Shared.Removals;
+
+/// <summary>Logs what the commands of a concept take away, in their own transaction, and plans its repetition.</summary>
+internal sealed class RemovalLog<TState, TEvent>(
+    IAggregateDefinition<TState, TEvent> definition,
+    IEventStore store,
+    TimeProvider clock,
+    IRemovals<TState, TEvent>? removals = null,
+    IEditedTexts<TState, TEvent>? edited = null) where TEvent : class
+{
+    private const string WordsRemoved = "words-removed";
+    private const string VersionsErased = "versions-erased";
+
+    private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
+
+    /// <summary>The same decision and extras, with the statements that log their steps.</summary>
+    public async ValueTask<(Func<TState, Decision<TEvent>> Decide, AppendExtras Extras)> Logging(
+        IJournal<TState, TEvent> journal, Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras,
+        CancellationToken cancellation)
+    {
+        if (command.IsExpiry)
+        {
+            return (decide, extras with { Personal = RemovalRows.Unlogged(extras.Personal) });
+        }
+
+        Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
+        if (edited is not null && extras.Personal.Any(it => it.ErasesText is not null))
+        {
+            stepsOfEdit = await StepsOfEdit(journal, edited, extras.Texts, cancellation);
+            var deletesTexts = extras.Personal.ToLookup(it => it.ErasesText is not null);
+            extras = extras with { Personal = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])] };
+        }
+
+        return (removals is null && stepsOfEdit is null ? decide : Decide, extras);
+
+        Decision<TEvent> Decide(TState before)
+        {
+            var decision = decide(before);
+            if (decision.Refusal is not null || ReferenceEquals(before, definition.Empty))
+            {
+                return decision;
+            }
+
+            var after = decision.Events.Aggregate(before, definition.With);
+            var steps = removals?.In(new(before, decision.Events, after, command.By, Today)) ?? [];
+            var rows = steps.Concat(stepsOfEdit?.Invoke(after) ?? []).Select(it => RemovalRows.Log(journal.Stream, it, clock.Now()));
+            return decision with { Personal = [.. decision.Personal ?? [], .. rows] };
+        }
+    }
+
+    /// <summary>What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.</summary>
+    public async Task<ErasurePlan<TEvent>> Plan(IJournal<TState, TEvent> journal, Removal removal, CancellationToken cancellation)
+    {
+        var stream = journal.Stream;
+        var state = journal.Durable.State;
+        RemovalContext context = new(stream, clock.Now());
+        if (edited is null || removal.Kind is not (WordsRemoved or VersionsErased))
+        {
+            var decision = removals?.Repeat(state, removal, context) ?? Decision.AlreadySo;
+            return new(decision, AppendExtras.Silent with { Texts = [RemovalContext.Reason] });
+        }
+
+        string[] hashes = [.. edited.Hashes(state)];
+        if (removal.Kind == VersionsErased)
+        {
+            return new(Decision.AlreadySo, new([], RemovalRows.Unlogged([ErasedTexts.EraseOthers(stream, hashes)])));
+        }
+
+        var texts = await store.ReadTexts(stream, hashes, cancellation);
+        if (!edited.Fields(state, texts, Today).Any(it => it.Field == removal.Subject && it.Text.Length > 0))
+        {
+            return new(Decision.AlreadySo, AppendExtras.Silent);
+        }
+
+        var (change, left) = edited.Empty(state, texts, removal.Subject, context.Now);
+        var task = edited.AddTask(state, context, removal.Subject);
+        var replaced = await ErasedTexts.Replaced(journal, [change], _ => true, cancellation);
+        var erasure = replaced.IsEmpty
+            ? new AppendExtras(left, [ErasedTexts.EraseOthers(stream, left.Select(it => it.Hash))])
+            : ErasedTexts.Of(stream, replaced) with { Remaining = [EventJson<TEvent>.Write(change)] };
+        ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
+        return new(events, erasure with { Personal = RemovalRows.Unlogged(erasure.Personal).Add(task) });
+    }
+
+    /// <summary>Reads the texts that an edit deletes, and returns its steps for the state after it.</summary>
+    private async Task<Func<TState, IEnumerable<Removal>>> StepsOfEdit(
+        IJournal<TState, TEvent> journal, IEditedTexts<TState, TEvent> concept, ImmutableArray<StoredText> written,
+        CancellationToken cancellation)
+    {
+        await journal.Settled(cancellation);
+        List<TState> versions = journal.Durable.Version == 0 ? [] : [journal.Durable.State];
+        if (concept.KeepsVersions)
+        {
+            versions = await journal.History(cancellation).Select(it => it.After).ToListAsync(cancellation);
+        }
+
+        var stored = await store.ReadTexts(journal.Stream, [.. versions.SelectMany(concept.Hashes)], cancellation);
+        var all = stored.SetItems(written.Select(it => KeyValuePair.Create(it.Hash, it)));
+        return after =>
+        {
+            var left = concept.Fields(after, all, Today).ToArray();
+            var fields = versions.SelectMany(it => FieldText.WithRemovedWords(concept.Fields(it, stored, Today), left));
+            var steps = fields.Distinct().Select(it => new Removal(WordsRemoved, it));
+            return concept.KeepsVersions ? steps.Append(new(VersionsErased)) : steps;
+        };
+    }
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Restores;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Shared.Removals;
+
+/// <summary>Decides what reaches <c>erased.log</c>. Appends hold the lock of the event log, so numbers become visible in order.</summary>
+internal static class RemovalRows
+{
+    private const string Mark = "erasure-mark";
+
+    /// <summary>Logs a step, or its reversal if it was ever taken. Numbers follow the clock, so they also rise across a restore.</summary>
+    public static Statement Log(string stream, Removal removal, DateTimeOffset now)
+    {
+        const string Number = "(SELECT CASE WHEN MAX(r.number) >= @p2 THEN MAX(r.number) + 1 ELSE @p2 END FROM removal r)";
+        const string Reversed = $"UPDATE removal SET reversed = TRUE, number = {Number} WHERE stream = @p0 AND step = @p1 AND NOT reversed";
+        const string Taken = $"""
+            INSERT INTO removal (stream, step, number, reversed) VALUES (@p0, @p1, {Number}, FALSE)
+            ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = FALSE
+            """;
+        var microseconds = now.ToUnixTimeMilliseconds() * 1000;
+        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.Step, microseconds]) { LogsRemoval = true };
+    }
+
+    /// <summary>The same statements, but a restore does not repeat their erasures. These still leave the database's files.</summary>
+    public static ImmutableArray<Statement> Unlogged(ImmutableArray<Statement> statements) => statements.IsEmpty ? [] :
+    [
+        Statement.Of($"""
+            INSERT INTO installation (name, value) SELECT {Mark}, CAST(COALESCE(MAX(number), 0) AS TEXT) FROM erasure
+            WHERE TRUE ON CONFLICT (name) DO UPDATE SET value = excluded.value
+            """),
+        .. statements,
+        Statement.Of($"""
+            UPDATE erasure SET unlogged = number
+            WHERE number > (SELECT CAST(value AS BIGINT) FROM installation WHERE name = {Mark})
+            """),
+    ];
+
+    /// <summary>Gives staff something to look at. Without an organisation, it is for the editors of the whole site.</summary>
+    public static Statement AddTask(OrganisationId? organisation, string type, string stream, string detail) => Statement.Of($"""
+        INSERT INTO restore_task (organisation, type, stream, detail) VALUES ({organisation?.Value ?? ""}, {type}, {stream}, {detail})
+        ON CONFLICT DO NOTHING
+        """);
+
+    /// <summary>The steps that the last restore has repeated, in their order.</summary>
+    public static Task<ImmutableArray<RepeatedStep>> Repeated(IReadModel readModel, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT stream, step FROM removal WHERE repeated ORDER BY number",
+            row => new RepeatedStep(ResourceOf(row.Text("stream")), row.Text("step")), cancellation);
+
+    private static string ResourceOf(string stream) => $"{stream.Split('/')[0]} {GrainAccess.IdOfStream(stream)}";
+}

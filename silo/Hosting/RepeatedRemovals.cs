@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Journals;
+using NetworkBackend.Restores;
+using NetworkBackend.Shared.Installations;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Chain;
+using NetworkBackend.Webhooks;
+
+namespace NetworkBackend.Silo.Hosting;
+
+/// <summary>Completes a restore before the first request: repeats the steps that are due, and tells people and programs.</summary>
+internal sealed partial class RepeatedRemovals(
+    IGrainFactory grains, IReadModel readModel, IEventStore store, RestoreMail mail, LastRestore restore, ILogger<RepeatedRemovals> log)
+{
+    private const long Page = 100;
+    private const int MostLogged = 100;
+
+    /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
+    public async Task Record(CancellationToken cancellation)
+    {
+        if (restore is not { IsUnfinished: true, Lost: { } lost })
+        {
+            return;
+        }
+
+        while (await Due(cancellation) is { IsEmpty: false } due)
+        {
+            foreach (var removal in due)
+            {
+                await Repeat(removal, lost.Until, cancellation);
+            }
+        }
+
+        await mail.DropRepeated(lost.Until, cancellation);
+        var tasks = Statement.Of($"""
+            INSERT INTO restore_task (organisation, type, stream, detail) SELECT id, {RestoreTaskTypes.Check}, '', '' FROM organisation
+            WHERE TRUE ON CONFLICT DO NOTHING
+            """);
+        var resync = WebhookResync.Queue(await grains.Installation.Epoch(cancellation), lost.Until);
+        await store.Write([tasks, resync, InstallationTimes.Clear(RestoreRecord.Unfinished)], lost.Until, cancellation);
+        restore.IsUnfinished = false;
+
+        var repeated = await RemovalRows.Repeated(readModel, cancellation);
+        var first = repeated.Take(MostLogged).Select(it => $"{it.Resource} {it.Step}");
+        Restored(lost.From, repeated.Length, string.Join("; ", first));
+    }
+
+    private Task<ImmutableArray<LoggedRemoval>> Due(CancellationToken cancellation) => readModel.Query(
+        $"SELECT number, stream, step, reversed FROM removal WHERE due ORDER BY number LIMIT {Page}", LoggedRemoval.Of, cancellation);
+
+    private async Task Repeat(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
+    {
+        var grain = grains.GetGrain<IErasesAgain>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
+        Command command = new(Caller.System, $"removed-again/{removal.Stream}/{removal.Number}", "");
+        var isRepeated = await grain.RemoveAgain(command, removal.Step, cancellation);
+        if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
+        {
+            // An announcement has to follow before the first request, too.
+            await grains.Teller(removal.Stream).Tell(cancellation);
+        }
+
+        var done = Statement.Of($"""
+            UPDATE removal SET due = FALSE, repeated = {isRepeated} WHERE stream = {removal.Stream} AND step = {removal.Step}
+            """);
+        await store.Write([done], at, cancellation);
+    }
+
+    [LoggerMessage(LogLevel.Warning,
+        "The restore has lost the changes since {From:u}, and each desk has a task. It has repeated {Count} steps, which /drift/gjenoppretting lists in full: [{Steps}]")]
+    private partial void Restored(DateTimeOffset from, int count, string steps);
+}

@@ -1,0 +1,86 @@
+using NetworkBackend.Restores;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Installations;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage.Chain;
+
+/// <summary>
+/// Notes in a restored database which period it lacks, and which steps of <c>erased.log</c> are due.
+/// <see cref="Hosting.RepeatedRemovals"/> goes on when the grains run.
+/// </summary>
+internal sealed class RestoreRecord(StorageOptions options, IDatabase database, IReadModel readModel, LastRestore last, TimeProvider clock)
+{
+    /// <summary>The row of <c>installation</c> that has the time of a restore until its steps are repeated.</summary>
+    public const string Unfinished = "restore-unfinished";
+
+    private const string LostFrom = "lost-from";
+    private const string LostUntil = "lost-until";
+    private const int Page = 200;
+
+    /// <summary>Safe to repeat.</summary>
+    public async Task Begin(CancellationToken cancellation)
+    {
+        ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
+        foreach (var page in file.Removals().Chunk(Page))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            await Write([.. page.Select(Remember)]);
+        }
+
+        await Load(cancellation);
+        if (last.IsUnfinished)
+        {
+            return;
+        }
+
+        var now = clock.Now();
+        if (!await ContinuesEarlier(now, cancellation))
+        {
+            var known = await ClockWatch.LastKnown(readModel, cancellation);
+            await Write(
+            [
+                InstallationTimes.Set(LostFrom, known < now ? known.Value : now),
+                Statement.Of($"UPDATE removal SET repeated = FALSE WHERE repeated"),
+            ]);
+        }
+
+        await Write([InstallationTimes.Set(LostUntil, now), InstallationTimes.Set(Unfinished, now)]);
+    }
+
+    /// <summary>Tells the grains of the last restore.</summary>
+    public async Task Load(CancellationToken cancellation)
+    {
+        if (await InstallationTimes.Read(readModel, LostUntil, cancellation) is { } until)
+        {
+            last.Lost = new(await InstallationTimes.Read(readModel, LostFrom, cancellation) ?? until, until);
+            last.IsUnfinished = await InstallationTimes.Read(readModel, Unfinished, cancellation) is not null;
+        }
+    }
+
+    /// <summary>Only what the backup does not know is due, and only for items that it has.</summary>
+    private static Statement Remember(LoggedRemoval line) => Statement.Of($"""
+        INSERT INTO removal (stream, step, number, reversed, due)
+        VALUES ({line.Stream}, {line.Step}, {line.Number}, {line.IsReversed},
+          {!line.IsReversed} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
+        ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
+        WHERE removal.number < excluded.number
+        """);
+
+    /// <summary>True if staff are still checking a recent restore, as when <c>erased.log</c> was found only after it.</summary>
+    private async Task<bool> ContinuesEarlier(DateTimeOffset now, CancellationToken cancellation)
+    {
+        var open = await readModel.Query(
+            $"SELECT type FROM restore_task WHERE type = {RestoreTaskTypes.Check} LIMIT 1", row => row.Text("type"), cancellation);
+        return !open.IsEmpty && now - last.Lost?.Until < LastRestore.LongestDoubt;
+    }
+
+    private Task<bool> Write(Statement[] statements) => database.Write(async session =>
+    {
+        await session.Execute(statements);
+        await session.Commit();
+        return true;
+    });
+}

@@ -1,0 +1,43 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Monitoring;
+
+public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningGateway>
+{
+    [Fact]
+    public async Task of_backups_ends_with_a_recent_one_or_a_declaration()
+    {
+        using var visitor = await SignedInOperator.At(gateway);
+        Assert.Contains("Ta den første sikkerhetskopien", visitor.Text, StringComparison.Ordinal);
+        Assert.Equal("missing", await StateOf("backup"));
+
+        await visitor.Press("Vi tar kopier på en annen måte");
+        Assert.Equal("elsewhere", await StateOf("backup"));
+        Assert.DoesNotContain("Uten sikkerhetskopi", visitor.Text, StringComparison.Ordinal);
+        await visitor.Press("Si fra når kopier mangler");
+        Assert.Contains("Uten sikkerhetskopi", visitor.Text, StringComparison.Ordinal);
+
+        foreach (var (days, state) in new[] { (-3, "old"), (365, "old"), (-1, "recent") })
+        {
+            await BackupNote.Made.Write(gateway.Services.GetRequiredService<IDatabase>(), TestClock.Now.AddDays(days));
+            Assert.Equal(state, await StateOf("backup"));
+        }
+    }
+
+    [Fact]
+    public async Task of_a_full_disk_leaves_the_server_ready()
+    {
+        gateway.Services.GetRequiredService<MaintenanceMetrics>().NoteFullDisk();
+
+        using var visitor = await SignedInOperator.At(gateway);
+        Assert.Contains("Disken er full", visitor.Text, StringComparison.Ordinal);
+        Assert.Equal("full", await StateOf("disk"));
+        await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
+    }
+
+    private async Task<string?> StateOf(string part) =>
+        (await gateway.Operator.Get("/v1/status")).Json.GetProperty(part).GetProperty("state").GetString();
+}

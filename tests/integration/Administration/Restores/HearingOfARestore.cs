@@ -1,0 +1,78 @@
+using System.Globalization;
+using NetworkBackend.Tests.Monitoring;
+using NetworkBackend.Tests.Storage;
+using NetworkBackend.Tests.Webhooks;
+using Visitor = NetworkBackend.Tests.Desk.Visitor;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class HearingOfARestore
+{
+    [Theory, OnDatabases]
+    public async Task reaches_staff_participants_operators_and_programs(DatabaseKind kind)
+    {
+        await using var receiver = await Receiver.Start();
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.Centre();
+        var offering = await server.Offering(owner);
+        var tomorrow = await server.Activity(owner, days: 1);
+        var mistyped = await server.Enter(tomorrow, "Feilskrevet");
+        await server.Enter(tomorrow, "kari");
+        await server.Enter(await server.Activity(owner, days: 2), "per");
+        await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 9), "liv");
+        await server.Make("/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
+        await server.Subjects("kari");
+        await server.BackUp();
+        var lost = await server.Do("PATCH", offering, new { price = "30 kroner" });
+        await server.Do("PATCH", mistyped, new { email = "rett@example.org" });
+        await server.Do("POST", $"{tomorrow}/shape", new { to = "digital", reason = "Snø" });
+        string[] calendars = [$"/calendars/centres/{owner}.ics", "/calendars/agenda.ics"];
+        var sequences = await Task.WhenAll(calendars.Select(it => Sequences(server, it)));
+
+        await server.Restore(TimeSpan.FromHours(3));
+
+        var restored = (await server.Gateway.Operator.Get(offering, ("If-None-Match", lost.Tag!))).IsStatus(200);
+        (await server.Gateway.Operator.Get(offering, ("If-None-Match", restored.Tag!))).IsStatus(304);
+        (await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))).IsStatus(200);
+        Assert.Equal("Spør oss om prisen", restored.Text("price"));
+        Assert.Contains("Vaffeltreff", await server.Text("/v1/agenda?place=hamar"), StringComparison.Ordinal);
+        foreach (var (calendar, before) in calendars.Zip(sequences))
+        {
+            Assert.True((await Sequences(server, calendar)).Min() > before.Max(), calendar);
+        }
+
+        await Waiting.Until(() => receiver.Told.Any(it => it.Data.GetProperty("type").GetString() == "webhook.resync"));
+        Assert.EndsWith("Ring først", (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
+        Assert.Empty(await server.Subjects("Feilskrevet"));
+
+        using var operating = await SignedInOperator.At(server.Gateway);
+        await operating.Follow("Dette ble fjernet på nytt");
+        Assert.Matches("(?s)(?=.*words-removed:price)(?=.*email-corrected)", operating.Text);
+
+        using var reader = await Visitor.For(server.Gateway, owner, "reader");
+        await reader.Follow("Vaffeltreff: pris");
+        Assert.DoesNotContain("Feilskrevet", reader.Text, StringComparison.Ordinal);
+
+        using var editor = await Visitor.For(server.Gateway, owner);
+        Assert.Matches(@"Tapt: 3.11.2026 kl. 9.\d\d – 3.11.2026 kl. 12.\d\d", editor.Text);
+        await editor.Follow("Vaffeltreff: pris");
+        Assert.Contains("Fagdag: Feilskrevet", editor.Text, StringComparison.Ordinal);
+        await editor.Press("Vi har sjekket");
+        Assert.DoesNotContain("Tapt:", editor.Text, StringComparison.Ordinal);
+        Assert.Contains("Vaffeltreff: pris", editor.Text, StringComparison.Ordinal);
+
+        await reader.Open($"/pamelding/{tomorrow.Split('/')[^1]}/{new string('a', 40)}");
+        Assert.Contains("meld deg på en gang til", reader.Text, StringComparison.Ordinal);
+
+        // One centre has answered, and the other one lets the week pass.
+        server.Clock.Jump(TimeSpan.FromDays(1));
+        Assert.Matches("^I morgen.*14.00$", (await server.Subjects("per"))[^1]);
+        server.Clock.Jump(TimeSpan.FromDays(7));
+        Assert.Matches("^I morgen.*14.00$", (await server.Subjects("liv"))[^1]);
+    }
+
+    private static async Task<IEnumerable<int>> Sequences(RestartedServer server, string calendar) =>
+        from line in (await server.Text(calendar)).Split("\r\n")
+        where line.StartsWith("SEQUENCE:", StringComparison.Ordinal)
+        select int.Parse(line.Split(':')[1], CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,164 @@
+using NetworkBackend.Tests.Webhooks;
+using static NetworkBackend.Tests.Restores.RestartedServer;
+
+namespace NetworkBackend.Tests.Restores;
+
+/// <summary>Something that can be taken away, and perhaps given back.</summary>
+internal sealed record Removable(string Name, Func<Task<bool>> IsThere, Func<Task> Take, Func<Task>? GiveBack = null);
+
+/// <summary>Makes one of everything that a restore must not give back, through the API.</summary>
+internal sealed class RemovableThings(RestartedServer server, Receiver receiver, string owner, string other)
+{
+    public async Task<Removable[]> Make() =>
+        [.. await Access(), .. await Organisations(), .. await News(), .. await Activities(), .. await Participants(), .. await Weekly()];
+
+    private async Task<Removable[]> Access()
+    {
+        var revoked = await server.Do("POST", "/v1/keys", new { label = "Nettsted", organisation = owner, role = "editor" });
+        var removed = await Leader();
+        var lowered = await Leader();
+        var disabled = await server.Make("/v1/webhooks", Webhook());
+        var deleted = await server.Make("/v1/webhooks", Webhook());
+        return
+        [
+            new("key", Works(revoked.Text("key"), "/v1/keys/current"), Sends("DELETE", $"/v1/keys/{revoked.Text("id")}")),
+            new("role", Works(removed.Key, "/v1/keys/current"), Sends("DELETE", removed.Role), Sends("PUT", removed.Role, new { role = "reader" })),
+            new("leader", Works(lowered.Key, "/v1/keys"),
+                Sends("PUT", lowered.Role, new { role = "reader" }), Sends("PUT", lowered.Role, new { role = "leader" })),
+            new("active webhook", Is(disabled, "active"),
+                Sends("PATCH", disabled, new { disabled = true }), Sends("PATCH", disabled, new { disabled = false })),
+            new("webhook", Has(deleted, "active"), Sends("DELETE", deleted)),
+        ];
+
+        object Webhook() => new { url = receiver.Address(), types = (string[])["member.created"] };
+    }
+
+    private async Task<Removable[]> Organisations()
+    {
+        var network = $"/v1/networks/{await server.Gateway.Network()}";
+        var centre = $"/v1/centres/{await server.Gateway.Centre()}";
+        await Join();
+        await server.Do("PATCH", network, new { purpose = "Vi lærer sammen", contact = "Kari svarer" });
+        return
+        [
+            new("membership", Shows($"{network}/members", $"\"{other}\""), Sends("POST", $"{network}/members/{other}/leave"), Join),
+            new("network's contact", Shows(network, "Kari svarer"), Sends("PATCH", network, new { contact = "Ring oss" })),
+            new("network's purpose", Shows(network, "sammen"), Sends("PATCH", network, new { purpose = "Vi lærer" })),
+            new("centre", async () => !await server.Service<IGrainFactory>().Centre(new(centre.Split('/')[^1])).IsClosed(default),
+                Sends("POST", $"{centre}/close", new { }), Sends("POST", $"{centre}/reopen")),
+        ];
+
+        async Task Join()
+        {
+            await server.Do("POST", $"{network}/invitations", new { member = other, role = "member" });
+            await server.Do("POST", $"{network}/members/{other}/accept");
+        }
+    }
+
+    private async Task<Removable[]> News()
+    {
+        var texts = InBokmal("Veien ut", "Kari forteller.");
+        var withdrawn = await server.Make("/v1/updates", new { owner, texts, publish = true });
+        var joint = await server.Make("/v1/updates", new { owner, texts, publish = true, inviteCentres = new[] { other } });
+        var scheduled = await server.Make("/v1/updates", new { owner, texts });
+        var page = $"/v1/pages/{server.Gateway.Name("side")}";
+        var accept = Sends("POST", $"{joint}/consents/{other}", new { answer = "accept" });
+        var schedule = Sends("PUT", $"{scheduled}/schedule", new { publishAt = "2099-12-01T09:00" });
+        await accept();
+        await schedule();
+        await server.Do("PUT", page, new { texts });
+        return
+        [
+            new("update", InFeed(owner, withdrawn), Sends("POST", $"{withdrawn}/withdraw", new { reason = "Kari angrer" })),
+            new("consent", InFeed(other, joint), Sends("POST", $"{joint}/consents/{other}", new { answer = "withdraw" }), accept),
+            new("schedule", Has(scheduled, "2099-12-01"), Sends("DELETE", $"{scheduled}/schedule"), schedule),
+            new("page", Works(key: null, page), Sends("DELETE", page)),
+        ];
+
+        Func<Task<bool>> InFeed(string centre, string update) => Shows($"/v1/feeds/centres/{centre}", update.Split('/')[^1]);
+    }
+
+    private async Task<Removable[]> Activities()
+    {
+        var cancelled = await server.Activity(owner, days: 20);
+        var postponed = await server.Activity(owner, days: 20);
+        var joint = await server.Activity(owner, days: 20, organisers: other);
+        var door = (await server.Do("POST", $"{joint}/door-link")).Text("link").Split('/')[^1];
+        var id = joint.Split('/')[^1];
+        await server.Enter(cancelled, "kari");
+        return
+        [
+            new("activity", Is(cancelled, "open"), Shape(cancelled, "cancelled"), Shape(cancelled, "physical")),
+            new("activity's date", Is(postponed, "open"), Shape(postponed, "postponed"), Shape(postponed, "physical")),
+            new("listing", Shows($"/v1/activities?centre={owner}", id),
+                Sends("PATCH", joint, new { listed = false }), Sends("PATCH", joint, new { listed = true })),
+            new("organiser", Shows(joint, $"\"{other}\""), Sends("POST", $"{joint}/organisers/{other}/leave")),
+            new("door link", async () => (await server.Service<IGrainFactory>().Activity(new(id)).Door(door, default)).Succeeded,
+                Sends("DELETE", $"{joint}/door-link")),
+        ];
+
+        Func<Task> Shape(string activity, string to) => Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });
+    }
+
+    private async Task<Removable[]> Participants()
+    {
+        var activity = await server.Activity(owner, days: 20);
+        var left = await server.Enter(activity, "kari");
+        var mistyped = await server.Enter(activity, "feil");
+        var linked = await server.Enter(activity, "per");
+        var strangersLink = await Link(mistyped);
+        var correct = Sends("PATCH", mistyped, new { email = "rett@example.org" });
+        return
+        [
+            new("seat", Is(left, "registered"), Sends("POST", $"{left}/cancel")),
+            new("address", async () => await Has(mistyped, "feil@")() || await strangersLink(), correct),
+            new("private link", await Link(linked), Sends("POST", $"{linked}/private-link")),
+        ];
+
+        async Task<Func<Task<bool>>> Link(string registration)
+        {
+            var link = (await server.Do("POST", $"{registration}/private-link")).Text("privateLink");
+            return Shows(link, $"action=\"{link}");
+        }
+    }
+
+    private async Task<Removable[]> Weekly()
+    {
+        var ended = await server.Offering(owner);
+        var paused = await server.Offering(owner);
+        var date = $"{paused}/dates/{Day(7)}";
+        var hours = $"/v1/centres/{owner}/hours";
+        await server.Do("PUT", hours, new { visits = "walk-in", times = Daily });
+        object[] closing = [new { date = Day(3), until = Day(5), reason = "Kari er syk" }];
+        return
+        [
+            new("offering", Works(key: null, ended), Sends("POST", $"{ended}/end")),
+            new("running offering", Is(paused, "published"), Sends("POST", $"{paused}/pause"), Sends("POST", $"{paused}/publish")),
+            new("date", async () => !await Has(paused, Day(7))(), Sends("PUT", date, new { reason = "Kari er syk" }), Sends("DELETE", date)),
+            new("open days", async () => !await Has(hours, Day(5))(),
+                Sends("PATCH", hours, new { exceptions = closing }), Sends("PATCH", hours, new { exceptions = Array.Empty<object>() })),
+        ];
+    }
+
+    private async Task<(string Role, string Key)> Leader()
+    {
+        var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
+        var role = $"/v1/centres/{owner}/staff/{person}";
+        await server.Do("PUT", role, new { role = "leader" });
+        return (role, (await server.Do("POST", "/v1/keys", new { label = "PC", organisation = owner, role = "leader", person })).Text("key"));
+    }
+
+    private Func<Task> Sends(string method, string path, object? body = null) => () => server.Do(method, path, body);
+
+    private Func<Task<bool>> Works(string? key, string path) => async () => (await server.Gateway.Public.With(key).Get(path)).Status == 200;
+
+    private Func<Task<bool>> Is(string path, string state) => async () => await server.State(path) == state;
+
+    private Func<Task<bool>> Has(string path, string text) => async () => (await server.Text(path)).Contains(text, StringComparison.Ordinal);
+
+    private Func<Task<bool>> Shows(string path, string text) => async () =>
+    {
+        using var response = await server.Gateway.Public.Http.GetAsync(path);
+        return (await response.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal);
+    };
+}

@@ -1,0 +1,163 @@
+using System.Net.Http.Json;
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Attention;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Requests;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Restores;
+
+/// <summary>One installation that is stopped, copied, restored and started at other times. It doubts its clock as a real one does.</summary>
+internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
+{
+    private Run? run;
+    private Func<Task>? putBack;
+
+    public JumpingClock Clock { get; } = new();
+
+    public RunningGateway Gateway => run!;
+
+    public string Log => File.ReadAllText(Path.Combine(database.Folder, DataFiles.Erased));
+
+    public static async Task<RestartedServer> Start(DatabaseKind kind)
+    {
+        RestartedServer server = new(await Databases.Fresh(kind));
+        await server.Begin(isRestored: false);
+        return server;
+    }
+
+    public T Service<T>() where T : notnull => Gateway.Services.GetRequiredService<T>();
+
+    /// <summary>So many days after the day on which it first started.</summary>
+    public static string Day(int days) => $"{Oslo.DayOf(TestClock.OrdinaryDay).AddDays(days):O}";
+
+    public async Task BackUp()
+    {
+        await Stop();
+        putBack = await ErasedStory.Copy(database);
+        await Begin(isRestored: false);
+    }
+
+    public async Task Restore(TimeSpan later = default)
+    {
+        await Service<ErasureLog>().Write(default);
+        await Stop();
+        await putBack!();
+        Clock.Jump(later);
+        await Begin(isRestored: true);
+    }
+
+    public async Task Restart(TimeSpan later)
+    {
+        await Stop();
+        Clock.Jump(later);
+        await Begin(isRestored: false);
+    }
+
+    /// <summary>A write by the operator that has to succeed, to whichever version there is.</summary>
+    public async Task<Reply> Do(string method, string path, object? body = null)
+    {
+        var reply = await Send();
+        if (reply.Status == 428)
+        {
+            reply = await Send(("If-Match", "*"));
+        }
+
+        if (reply.Status == 412)
+        {
+            reply = await Send(("If-None-Match", "*"));
+        }
+
+        Assert.True(reply.Status < 300, $"{method} {path}: {Encoding.UTF8.GetString(reply.Body)}");
+        return reply;
+
+        Task<Reply> Send(params (string, string)[] headers) =>
+            Gateway.Operator.Send(method, path, body is null ? null : JsonContent.Create(body), headers);
+    }
+
+    /// <summary>Creates something, and returns its address.</summary>
+    public async Task<string> Make(string list, object body) => $"{list}/{(await Do("POST", list, body)).Text("id")}";
+
+    public async Task<string> Text(string path) => Encoding.UTF8.GetString((await Gateway.Operator.Get(path)).Body);
+
+    public async Task<string> State(string path) => (await Gateway.Operator.Get(path)).IsStatus(200).Text("state");
+
+    public async Task<string> Activity(string owner, int days, int seats = 10, params string[] organisers)
+    {
+        var activity = await Make("/v1/activities", new
+        {
+            owner, organisers, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar",
+            starts = $"{Day(days)}T14:00", ends = $"{Day(days)}T16:00", pools = new { physical = new { capacity = seats } },
+        });
+        foreach (var step in organisers.Select(it => $"organisers/{it}/accept").Append("confirm").Append("open"))
+        {
+            await Do("POST", $"{activity}/{step}");
+        }
+
+        return activity;
+    }
+
+    public Task<string> Enter(string activity, string name) =>
+        Make($"{activity}/registrations", new { mode = "physical", name, email = $"{name}@example.org" });
+
+    public Task<string> Offering(string owner) => Make("/v1/offerings", new
+    {
+        owner, publish = true, kind = "drop-in", access = "walk-in", town = "Hamar", times = Daily, price = "20 kroner",
+        texts = InBokmal("Vaffeltreff", "Vi har kaffe."),
+    });
+
+    public static object[] Daily { get; } = [new { days = "mon tue wed thu fri sat sun".Split(), starts = "12:00", ends = "14:00" }];
+
+    public static object[] InBokmal(string title, string body) => [new { language = "nb", title, body }];
+
+    /// <summary>Does what the clock has made due for an activity.</summary>
+    public Task Wake(string activity) => Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).Act(default);
+
+    /// <summary>Sends what is due, and returns the subjects that somebody has got since the last start.</summary>
+    public async Task<string[]> Subjects(string name)
+    {
+        await Service<MailWriters>().Queue(default);
+        await Waiting.Until(async () =>
+        {
+            await Service<IGrainFactory>().Mailer.LookNow(default);
+            return (await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)).IsEmpty;
+        });
+        return [.. Gateway.Post.Sent.Where(it => it.Address == $"{name}@example.org").Select(it => it.Subject)];
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Stop();
+        await database.DisposeAsync();
+    }
+
+    private Task Begin(bool isRestored)
+    {
+        run = new(database, Clock, isRestored);
+        return run.InitializeAsync();
+    }
+
+    private async Task Stop()
+    {
+        if (run is not null)
+        {
+            await run.DisposeAsync();
+            run = null;
+        }
+    }
+
+    private sealed class Run(FreshDatabase database, TimeProvider clock, bool isRestored) : RunningGateway
+    {
+        protected override SiloSettings Settings(SiloSettings usual) => usual with
+        {
+            DataFolder = database.Folder, Database = database.Options.Database, JournalKey = database.Options.JournalKey, Restored = isRestored,
+        };
+
+        protected override void Add(IServiceCollection services) => services.AddSingleton(clock).AddSingleton(ClockLimits.Usual);
+    }
+}

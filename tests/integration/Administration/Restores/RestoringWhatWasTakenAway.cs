@@ -1,0 +1,68 @@
+using NetworkBackend.Silo.Storage.Chain;
+using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Storage;
+using NetworkBackend.Tests.Webhooks;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class RestoringWhatWasTakenAway
+{
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task keeps_closed_what_was_closed_and_brings_back_the_rest(DatabaseKind kind)
+    {
+        Random random = new(Trials.Seed + (int)kind);
+        await using var receiver = await Receiver.Start();
+        await using var server = await RestartedServer.Start(kind);
+        List<Removable> things = [];
+        List<EditedItem> items = [];
+        for (var i = 0; i < Trials.Size(1, 8, 30); i++)
+        {
+            var owner = await server.Gateway.Centre();
+            things.AddRange(await new RemovableThings(server, receiver, owner, await server.Gateway.Centre()).Make());
+            await server.Do("PUT", $"/v1/pages/{owner}", new { texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe.") });
+            items.AddRange(new EditedItem(server, $"/v1/pages/{owner}"), new(server, await server.Offering(owner)));
+        }
+
+        Assert.Empty(await Missing(things));
+        await server.Subjects("kari");
+        await server.BackUp();
+
+        var taken = await TakeSome(things, random);
+        foreach (var item in items.SelectMany(it => Enumerable.Repeat(it, 3)))
+        {
+            await item.Edit(random);
+        }
+
+        await server.Restore();
+
+        taken.SymmetricExceptWith(await Missing(things));
+        Assert.True(taken.Count == 0, $"Seed {Trials.Seed}: {string.Join(", ", taken.Select(it => it.Name))}");
+        await Task.WhenAll(items.Select(it => it.IsRestored()));
+        Assert.Empty(await server.Subjects("kari"));
+        Assert.DoesNotMatch("Kari |example|Vaffel", server.Log);
+        Assert.Null((await server.Service<JournalVerifier>().Verify(default)).Break);
+        Trials.Note($"Restore on {kind}: {things.Count} things and {items.Count} edited items, seed {Trials.Seed}");
+    }
+
+    private static async Task<HashSet<Removable>> TakeSome(List<Removable> things, Random random)
+    {
+        HashSet<Removable> taken = [];
+        foreach (var thing in random.GetItems([.. things], 2 * things.Count))
+        {
+            if (taken.Add(thing))
+            {
+                await thing.Take();
+            }
+            else if (thing.GiveBack is { } giveBack)
+            {
+                await giveBack();
+                taken.Remove(thing);
+            }
+        }
+
+        return taken;
+    }
+
+    private static async Task<IEnumerable<Removable>> Missing(List<Removable> things) =>
+        await things.ToAsyncEnumerable().Where(async (it, _) => !await it.IsThere()).ToListAsync();
+}

@@ -1,0 +1,26 @@
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class ReturningFromDowntime
+{
+    [Theory, OnDatabases]
+    public async Task offers_a_seat_again_but_only_once(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var activity = await server.Activity(await server.Gateway.Centre(), days: 25, seats: 1);
+        var seated = await server.Enter(activity, "per");
+        var waiting = await server.Enter(activity, "kari");
+        await server.Do("POST", $"{seated}/cancel");
+        await server.Subjects("kari");
+
+        await server.Restart(TimeSpan.FromDays(7));
+        await Waiting.Until(async () => (await server.Subjects("kari")).Length > 0);
+        Assert.StartsWith("Ledig plass", (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
+        Assert.Equal("offered", await server.State(waiting));
+
+        server.Clock.Jump(TimeSpan.FromDays(7));
+        await server.Wake(activity);
+        await Waiting.Until(async () => await server.State(waiting) == "cancelled");
+    }
+}

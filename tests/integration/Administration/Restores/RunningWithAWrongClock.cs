@@ -1,0 +1,86 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Monitoring;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class RunningWithAWrongClock
+{
+    private static readonly TimeSpan year = TimeSpan.FromDays(365);
+
+    [Theory, OnDatabases]
+    public async Task erases_by_age_only_when_confirmed_and_a_restore_undoes_that(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var activity = await server.Activity(await server.Gateway.Centre(), days: 20);
+        var kept = await server.Enter(activity, "kari");
+        var erased = await server.Enter(activity, "per");
+        await server.BackUp();
+
+        server.Clock.Jump(year);
+        await server.Wake(activity);
+        await server.Do("DELETE", erased);
+        Assert.Contains("kari@", await server.Text(kept), StringComparison.Ordinal);
+        Assert.Contains("\"doubted\":true", await server.Text("/v1/status"), StringComparison.Ordinal);
+
+        using var operating = await SignedInOperator.At(server.Gateway);
+        Assert.Matches("hoppet fra 2026-11-03.* til 2027-11-03", operating.Text);
+        await operating.Press("Klokka er riktig");
+        await Waiting.Until(async () =>
+        {
+            await server.Wake(activity);
+            return !(await server.Text(kept)).Contains("kari@", StringComparison.Ordinal);
+        });
+
+        await server.Restore(-year);
+        Assert.Contains("kari@", await server.Text(kept), StringComparison.Ordinal);
+        Assert.DoesNotContain("per@", await server.Text(erased), StringComparison.Ordinal);
+    }
+
+    [Theory, OnDatabases]
+    public async Task stops_no_reminder_once_it_is_corrected(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 1), "kari");
+        await server.Subjects("kari");
+        foreach (var jump in new[] { year + TimeSpan.FromHours(3), -year })
+        {
+            server.Clock.Jump(jump);
+            await server.Service<ClockService>().Tick(default);
+            Assert.Equal(jump > TimeSpan.Zero, server.Service<MaintenanceMetrics>().IsClockDoubted);
+            await server.Subjects("kari");
+        }
+
+        Assert.StartsWith("I morgen", (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task is_doubted_beyond_thirty_days_until_it_has_run_for_a_day_without_a_restart()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var storage = await OpenStorage.Open(database);
+        SteppingClock clock = new(TestClock.Now);
+        var watch = Started();
+        Assert.True(await After(hours: 0));
+        Assert.True(await After(hours: 30 * 24));
+        Assert.False(await After(hours: (30 * 24) + 1));
+        Assert.False(await watch.Confirm(TestClock.Now, default));
+        Assert.False(await After(hours: 23));
+
+        watch = Started();
+        Assert.False(await After(hours: 2));
+        Assert.True(await After(hours: 24));
+
+        ClockWatch Started() => new(storage.Rows, storage.Get<IEventStore>(), ClockLimits.Usual, clock, NullLogger<ClockWatch>.Instance);
+
+        Task<bool> After(int hours)
+        {
+            clock.Step(TimeSpan.FromHours(hours));
+            return watch.Check(default);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Weekly;
+using static NetworkBackend.Tests.Activities.Example;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class DecidingAfterAnOutage
+{
+    private static readonly DateOnly today = new(2026, 11, 3);
+
+    [Theory]
+    [InlineData("Kaffe te og vafler", "Kaffe, te og vafler!", false)]
+    [InlineData("Bruk døra.", "Velkommen! Bruk **døra**.", false)]
+    [InlineData("Te og kaffe", "Kaffe og te", false)]
+    [InlineData("Ring Kari", "Ring oss", true)]
+    [InlineData("Ring Ann", "Ring Anne", true)]
+    [InlineData("Ring 99887766", "Ring 99887767", true)]
+    [InlineData("Kari leder, Kari er syk", "Kari leder, en er syk", true)]
+    [InlineData("[Oss](https://example.org/kari)", "[Oss](https://example.org/)", true)]
+    public void logs_a_field_only_if_it_has_lost_a_word(string before, string after, bool isLogged) =>
+        Assert.Equal(isLogged, FieldText.WithRemovedWords([new("body", before)], [new("body", after)]).Any());
+
+    [Fact]
+    public void closes_the_added_days_and_keeps_the_reason_of_the_others()
+    {
+        var backup = WeeklyTimes.None.With(new(today, today.AddDays(1), [], Reason: "Vannskade"));
+        var longer = WeeklyTimes.None.With(new(today, today.AddDays(4), [])).With(new(today.AddDays(3), null, [], AsUsual: true));
+
+        var steps = ClosedDayRemovals.Between(backup, longer, today).Where(it => !it.IsReversed);
+        var restored = steps.Aggregate(backup, (week, step) => ClosedDayRemovals.Repeat(week, Removal.Parse(step.Step), today));
+
+        Assert.Equal([(3, "Vannskade"), (5, null), (7, null)], restored.Exceptions.Select(it => (it.Date.Day, it.Reason)));
+    }
+
+    [Fact]
+    public void ignores_every_torn_line_of_a_removal()
+    {
+        LoggedRemoval whole = new(7, "person/p:per-1", new Removal("sign-in-unlinked", "vår id").Step, IsReversed: false);
+
+        Assert.Equal(whole, LoggedRemoval.Parse(whole.Line));
+        Assert.All(Enumerable.Range(0, whole.Line.Length), length => Assert.Null(LoggedRemoval.Parse(whole.Line[..length])));
+    }
+
+    [Fact]
+    public void renews_an_offer_only_if_it_ran_out_in_the_downtime_and_never_beyond_the_start()
+    {
+        var offered = OpenWith(new(new(1, []), null, null)).Come([1, 2]).After(it => it.Cancel(Id(1), isOwn: true, Noon));
+        var late = Starts.AddHours(-1);
+
+        Assert.Equal(Starts, offered.After(it => it.RenewAnswers(late, [], late)).Of(2).OfferUntil);
+        Assert.Empty(offered.RenewAnswers(resumed: Noon, [], late).Events);
+        Assert.Empty(offered.RenewAnswers(Starts, [], Starts).Events);
+    }
+
+    [Fact]
+    public void renews_the_time_to_choose()
+    {
+        var asked = Opened.Come(1).Reshaped(To(ActivityShape.Digital) with { Unanswered = Unanswered.Release });
+        var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
+
+        Assert.True(asked.After(it => it.RenewAnswers(resumed, [], resumed)).After(it => it.Due(resumed)).Of(1).IsActive);
+    }
+
+    [Theory]
+    [InlineData("ERROR", "23505", true)]
+    [InlineData("FATAL", "25P03", true)]
+    [InlineData("ERROR", "08P01", false)]
+    [InlineData("FATAL", "XX000", false)]
+    public void takes_an_ended_connection_for_an_unknown_outcome(string severity, string code, bool isRolledBack) =>
+        Assert.Equal(isRolledBack, PostgresSession.ProvesRollback(new("message", severity, severity, code)));
+}

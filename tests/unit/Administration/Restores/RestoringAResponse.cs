@@ -1,0 +1,29 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Journals;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class RestoringAResponse
+{
+    private static readonly Consultation backup = Signing.Signed(Varres);
+
+    [Fact]
+    public void asks_again_for_a_signature_that_was_taken_back()
+    {
+        var response = Restored(backup.Judge(backup.Says(Varres, Verdict.Abstain)));
+
+        Assert.Equal(response.Sections.Length, response.Verdicts.Single().LapsedOn(response.Sections).Length);
+    }
+
+    [Fact]
+    public void abandons_it_again() =>
+        Assert.Equal(ResponseState.Abandoned, Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State);
+
+    private static JointResponse Restored(Decision<ConsultationEvent> lost)
+    {
+        ResponseRemovals removals = new();
+        var steps = removals.In(new(backup, lost.Events, backup.After(lost), Leader(Varres), Today: default)).Where(it => !it.IsReversed);
+        return steps.Aggregate(backup, (state, step) => state.After(removals.Repeat(state, step, new("consultation/h:con-1", Noon)))).Response;
+    }
+}

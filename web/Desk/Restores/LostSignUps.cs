@@ -1,0 +1,20 @@
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Restores;
+
+/// <summary>Answers a private link that does not work. After a restore, its holder may still believe that they have a seat.</summary>
+internal static class LostSignUps
+{
+    private static readonly TimeSpan explainedFor = TimeSpan.FromDays(90);
+
+    /// <summary>The same for every code and activity, so that it says nothing about who comes. Null without a recent restore.</summary>
+    public static async Task<DeskResponse?> Explain(
+        IGrainFactory grains, PageRenderer renderer, DeskRequest request, CancellationToken cancellation)
+    {
+        var restored = await grains.Installation.RestoredAt(cancellation);
+        return request.At.Site.Now - restored < explainedFor
+            ? (await renderer.Desk<LostSignUpPage>(request.At)) with { Status = 404, CountsAsGuess = true }
+            : null;
+    }
+}
