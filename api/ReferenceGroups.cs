@@ -9,7 +9,7 @@ internal static class ReferenceGroups
     public static ImmutableArray<TagGroup> All { get; } =
     [
         new("Directory", "Centres", "Networks", "Members", "Persons", "Topics", "Pages", "Search"),
-        new("News", "Updates", "Feeds", "Feed files", "Pictures", "Files", "Sources", "WebSub"),
+        new("News", "Updates", "External updates", "Feeds", "Feed files", "Pictures", "Files", "Sources", "WebSub"),
         new("Consultations", "Consultations"),
         new("Activities", "Agenda", "Offerings", "Activities", "Calendars", "Proceedings", "Evaluations", "Evidence"),
         new("Operations", "Keys", "Changes", "Webhooks", "Streams", "Audit", "Status", "Health"),

@@ -22,6 +22,11 @@ public sealed class NetworkClient
         Feeds = new(_transport);
         Updates = new(_transport);
         Registrations = new(_transport);
+        ExternalUpdates = new(_transport);
+        Uploads = new(_transport);
+        Responses = new(_transport);
+        Networks = new(_transport);
+        Keys = new(_transport);
         Webhooks = new(_transport);
 
         // Without the key, so that nothing which only staff may see gets into a copy.
@@ -33,6 +38,16 @@ public sealed class NetworkClient
     public UpdatesClient Updates { get; }
 
     public RegistrationsClient Registrations { get; }
+
+    public ExternalUpdatesClient ExternalUpdates { get; }
+
+    public UploadsClient Uploads { get; }
+
+    public ResponsesClient Responses { get; }
+
+    public NetworksClient Networks { get; }
+
+    public KeysClient Keys { get; }
 
     public ChangesClient Changes { get; }
 

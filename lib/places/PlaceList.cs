@@ -66,6 +66,10 @@ internal sealed class PlaceList
     public ImmutableArray<Place> InCountiesOf(ImmutableArray<Place> towns, ImmutableArray<Place> candidates) =>
         candidates.RemoveAll(it => !towns.Any(town => town.Area == CountyOf(it)));
 
+    /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
+    public string CountyOf(Place place) =>
+        Counties.All.Contains(place.Area) ? place.Area : inFile[place.Area].FirstOrDefault()?.Area ?? place.Area;
+
     /// <summary>About how many postcodes a place has, which says how large it is.</summary>
     public int SizeOf(Place place) => sizes.GetValueOrDefault(place);
 
@@ -111,9 +115,6 @@ internal sealed class PlaceList
 
     /// <summary>The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.</summary>
     private Place Referred(string name) => inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
-
-    /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
-    private string CountyOf(Place place) => inFile[place.Area].FirstOrDefault()?.Area ?? place.Area;
 
     /// <summary>Joins the entries that are one place. The first of them stays, and counts as large as the largest.</summary>
     private ImmutableArray<Place> Namesakes(IEnumerable<Place> entries)

@@ -41,6 +41,9 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>The closed centres, by id.</summary>
     public ImmutableArray<CentreView> ClosedCentres { get; init; } = [];
 
+    /// <summary>Regions that were renamed or merged. Selections still take them.</summary>
+    public ImmutableArray<string> FormerRegions { get; init; } = [];
+
     /// <summary>Member organisations, by name. Centres are not included.</summary>
     public IEnumerable<(OrganisationId Id, string Name)> Partners =>
         Names.ExceptBy(Centres.Concat(ClosedCentres).Select(it => it.Id), it => it.Key).Select(it => (it.Key, it.Value))

@@ -26,6 +26,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
             Volatile.Write(ref known, names = await Read(version, cancellation));
         }
 
+        at = at with { FormerRegions = names.FormerRegions };
         return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
     }
 
@@ -38,10 +39,10 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var all = centres.Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
             .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
         return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
-            await networks, all.ToImmutableDictionary());
+            await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation));
     }
 
     private sealed record Names(
         (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
-        ImmutableDictionary<OrganisationId, string> All);
+        ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions);
 }

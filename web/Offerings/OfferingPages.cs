@@ -63,7 +63,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var from = query.Week ?? at.Today;
         AgendaSelection days = new(from, from.AddDays(DaysOfWeek - 1))
         {
-            Place = query.Place, Centres = query.Centre is { } centre ? [centre] : [], Sought = query.Sought, IsFromNow = from == at.Today,
+            Place = near?.Name, Centres = query.Centre is { } centre ? [centre] : [], Sought = query.Sought, IsFromNow = from == at.Today,
             WithAnyTime = query.After is null,
         };
         var agenda = await grains.AgendaQueries.Read(days, query.After, PageSize, cancellation);

@@ -21,6 +21,8 @@ internal sealed record UnknownName(string Parameter, string Value);
 /// <summary>Looks up what a selection names, in public data only.</summary>
 internal static class SelectionNames
 {
+    public static IEnumerable<string> AllCounties => Counties.All;
+
     extension(SiteContext at)
     {
         /// <summary>The regions of all centres, also of closed ones, whose news stays.</summary>
@@ -34,12 +36,13 @@ internal static class SelectionNames
             .. selection.Members.Where(it => !at.IsMember(it)).Select(it => new UnknownName("member", it.Value)),
             .. selection.Networks.Except(at.Networks.Select(it => it.Id)).Select(it => new UnknownName("network", it.Value)),
             .. selection.Regions.Where(it => at.RegionNamed(it) is null).Select(it => new UnknownName("region", it)),
-            .. selection.Place is { } place && Whereabouts.Sought(place) is null ? new UnknownName[] { new("place", place) } : [],
+            .. selection.Counties.Where(it => Counties.Named(it).IsEmpty).Select(it => new UnknownName("county", it)),
+            .. selection.Place is { } place && SelectedArea.Of(place) is null ? new UnknownName[] { new("place", place) } : [],
         ];
 
-        /// <summary>A region as its centres spell it; null if no centre has it.</summary>
+        /// <summary>A region as its centres spell it; null if no centre has or had it.</summary>
         public string? RegionNamed(string typed) => at.Centres.Concat(at.ClosedCentres).Select(it => it.Profile.Region)
-            .Where(it => Selection.IsSameRegion(it, typed)).MaxBy(it => it == typed);
+            .Concat(at.FormerRegions).Where(it => Selection.IsSameRegion(it, typed)).MaxBy(it => it == typed);
 
         /// <summary>The title of a selection, such as "Hva skjer: rus, nær Hamar".</summary>
         public string TitleOf(string list, Selection selection)
@@ -58,7 +61,11 @@ internal static class SelectionNames
             .. selection.Kinds.Select(it => at.Words.NameOfKind(it)),
             .. selection.Words is { } words ? new[] { at.Words.Quote(words) } : [],
             .. selection.Regions.Select(it => at.RegionNamed(it) ?? it),
-            .. selection.Place is { } place ? new[] { $"{near} {Whereabouts.Sought(place)?.Name ?? place}" } : [],
+            .. selection.ForWhom.Select(it => at.Words.NameOf(it)),
+            .. selection.Ways.Select(it => at.Words.NameOf(it)),
+            .. selection.IsOnline is { } isOnline ? new[] { at.Words.OnlineOrNot(isOnline) } : [],
+            .. NamesOf(SelectedArea.OfCounties(selection.Counties), near),
+            .. selection.Place is { } place ? NamesOf(SelectedArea.Of(place), near) : [],
         ];
     }
 
@@ -66,6 +73,9 @@ internal static class SelectionNames
     public static string NameOfKind(this SiteWords words, string kind) =>
         Named<OfferingKind>(kind, it => words.Of(it)) ?? Named<ActivityKind>(kind, it => words.Of(it))
         ?? Named<MaterialKind>(kind, it => words.Of(it)) ?? Named<JointTextKind>(kind, it => words.Of(it)) ?? kind;
+
+    private static IEnumerable<string> NamesOf(SelectedArea? area, string near) =>
+        area is null ? [] : [.. area.Around.Select(it => $"{near} {it.Name}"), .. area.InCounties];
 
     private static string? Named<T>(string kind, Func<T, string> nameOf) where T : struct, Enum =>
         Enum.GetValues<T>().Where(it => SelectionRules.NameOf(it) == kind).Select(nameOf).FirstOrDefault();

@@ -34,7 +34,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public string Query => string.Join('&', Reader.Parts.Prepend($"{ListParameter}={List.Name}"));
 
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
-    public ImmutableArray<string> OtherPlaces => Selection.Place is { } place ? Whereabouts.Sought(place)?.Others ?? [] : [];
+    public ImmutableArray<string> OtherPlaces => Selection.Place is { } place ? SelectedArea.Of(place)?.OnlyPlace?.Others ?? [] : [];
 
     /// <summary>Forms also send empty fields, and links from another list parameters that this one lacks. Both are left out.</summary>
     public static ShareChoice Of(PublicList list, ILookup<string, string> query) => new(
@@ -54,8 +54,11 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     }
 
     /// <summary>The same near another place.</summary>
-    public ShareChoice Near(string place) =>
-        Of(List, SelectionReader.Split(string.Join('&', Without("place").Append($"place={Uri.EscapeDataString(place)}"))));
+    public ShareChoice Near(string place) => With("place", place);
+
+    /// <summary>The same with another value of a parameter, if the list takes it; with an empty one, without it.</summary>
+    public ShareChoice With(string name, string value) =>
+        Of(List, SelectionReader.Split(string.Join('&', Without(name).Append($"{name}={Uri.EscapeDataString(value)}"))));
 
     /// <summary>The same for readers of an interface: in English for those who read English, unless it names a language.</summary>
     public ShareChoice In(SiteWords words) => words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0

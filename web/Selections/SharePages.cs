@@ -12,7 +12,11 @@ namespace NetworkBackend.Web.Selections;
 /// <param name="Typed">The fields as they were sent, also wrong ones.</param>
 /// <param name="Errors">What is wrong, in sentences.</param>
 /// <param name="Items">The first items of the list.</param>
-public sealed record ShownShare(ShareChoice Choice, ILookup<string, string> Typed, ImmutableArray<string> Errors, ImmutableArray<ListedItem> Items);
+public sealed record ShownShare(ShareChoice Choice, ILookup<string, string> Typed, ImmutableArray<string> Errors, ImmutableArray<ListedItem> Items)
+{
+    /// <summary>True if offerings without times match, and are left out.</summary>
+    public bool LacksAnyTime { get; init; }
+}
 
 /// <summary>Renders the page on which webmasters choose a selection, and copy its address.</summary>
 internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -38,7 +42,22 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             .. choice.Selection.HasEmptyPeriod ? new[] { at.Words.EndsBeforeItBegins } : [],
         ];
         var items = errors.IsEmpty ? await Preview(choice, at, cancellation) : [];
-        return await renderer.Render<SharePage>(at with { Chosen = choice.Query }, new ShownShare(choice, typed, errors, [.. items]));
+        ShownShare shown = new(choice, typed, errors, [.. items])
+        {
+            LacksAnyTime = errors.IsEmpty && await LacksAnyTime(choice, at.Today, cancellation),
+        };
+        return await renderer.Render<SharePage>(at with { Chosen = choice.Query }, shown);
+    }
+
+    private async Task<bool> LacksAnyTime(ShareChoice choice, DateOnly today, CancellationToken cancellation)
+    {
+        if (choice.List != PublicList.Agenda || choice.Selection.WithAnyTime)
+        {
+            return false;
+        }
+
+        AgendaSelection wanted = new(today, today) { Selection = choice.Selection, WithAnyTime = true };
+        return !(await grains.AgendaQueries.Read(wanted, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
     }
 
     private async Task<IEnumerable<ListedItem>> Preview(ShareChoice choice, SiteContext page, CancellationToken cancellation)
@@ -53,8 +72,8 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
 
         if (choice.List == PublicList.Agenda)
         {
-            var agenda = await grains.AgendaQueries.Read(AgendaSelection.NextOfEach(selection, at.Today), after: null, ShareChoice.Shown, cancellation);
-            return agenda.Items.Select(it => ListedItem.Of(it, at));
+            var wanted = AgendaSelection.NextOfEach(selection, at.Today);
+            return (await ListedAgenda.Read(grains, wanted, after: null, ShareChoice.Shown, at, cancellation)).Items;
         }
 
         if (choice.List == PublicList.Consultations)

@@ -30,9 +30,9 @@ internal static class ShareWords
             "Lista byrjar alltid på datoen du valde, også når han er passert. Tøm «Frå og med» for å vise det som kjem.",
             "The list always begins on the date you chose, even after it has passed. Clear ‘First day’ to show what is coming up."];
         public string PlaceReach => words[
-            "Sted eller postnummer. Tar med alt innen 60 km.",
-            "Stad eller postnummer. Tek med alt innan 60 km.",
-            "A place or postcode. Includes everything within 60 km."];
+            "Sted eller postnummer, eller flere kommuner med komma mellom. Tar med alt innen 60 km.",
+            "Stad eller postnummer, eller fleire kommunar med komma mellom. Tek med alt innan 60 km.",
+            "A place or postcode, or several municipalities with commas between them. Includes everything within 60 km."];
         public string OtherTag => words["Et annet emne", "Eit anna emne", "Another tag"];
         public string MoreToChoose => words["Flere valg", "Fleire val", "More options"];
         public string MakeTheAddress => words["Lag adressen", "Lag adressa", "Make the address"];
@@ -78,9 +78,9 @@ internal static class ShareWords
             "Opne «Arbeidsflyter» i kanalen, søk etter «RSS», og lim inn denne adressa. Då får de melding om nytt.",
             "Open ‘Workflows’ in the channel, search for ‘RSS’, and paste this address. Then you are told of anything new."];
         public string InTeamsTab => words[
-            "Legg denne lenka i kanalen, som fane eller festet innlegg. Siden viser alltid det som kommer.",
-            "Legg denne lenkja i kanalen, som fane eller festa innlegg. Sida viser alltid det som kjem.",
-            "Put this link in the channel, as a tab or a pinned post. The page always shows what is coming up."];
+            "Legg denne lenka i kanalen, som festet innlegg. Siden åpnes i nettleseren, og viser alltid det som kommer.",
+            "Legg denne lenkja i kanalen, som festa innlegg. Sida opnar seg i nettlesaren, og viser alltid det som kjem.",
+            "Put this link in the channel, as a pinned post. The page opens in the browser, and always shows what is coming up."];
         public string FeedReader => words[
             "Få beskjed i en nyhetsleser", "Få melding i ein nyheitslesar", "Follow in a feed reader"];
         public string InAFeedReader => words[
@@ -93,16 +93,32 @@ internal static class ShareWords
             "Gi denne adressen til utvikleren. Den virker med WebSub, og som «selection» i en webhook.",
             "Gi denne adressa til utviklaren. Ho verkar med WebSub, og som «selection» i ein webhook.",
             "Give this address to your developer. It works with WebSub, and as ‘selection’ in a webhook."];
+        public string WordPressLags => words[
+            "WordPress henter vanligvis lista hver tolvte time. Så lenge kan noe som er avlyst eller trukket tilbake, bli stående.",
+            "WordPress hentar vanlegvis lista kvar tolvte time. Så lenge kan noko som er avlyst eller trekt tilbake, bli ståande.",
+            "WordPress usually fetches the list every twelve hours. Anything cancelled or withdrawn can stay for that long."];
+        public string SnippetIsCurrent => words[
+            "Lista blir hentet herfra når noen åpner siden.",
+            "Lista blir henta herifrå når nokon opnar sida.",
+            "The list is fetched from here when someone opens the page."];
+        public string CalendarsLag => words[
+            "Kalenderen kan vise en avlysning et døgn for sent, eller mer. Den har bare det som har en dato.",
+            "Kalenderen kan vise ei avlysing eit døgn for seint, eller meir. Han har berre det som har ein dato.",
+            "The calendar can show a cancellation a day late, or more. It has only what has a date."];
+        public string ReadersKeepCopies => words[
+            "Programmet lagrer kopier. Det som blir rettet eller trukket tilbake, kan bli liggende der til du sletter det.",
+            "Programmet lagrar kopiar. Det som blir retta eller trekt tilbake, kan bli liggjande der til du slettar det.",
+            "The app keeps copies. Anything corrected or withdrawn can stay there until you delete it."];
         public string SeeTheWholeList => words["Se hele lista", "Sjå heile lista", "See the whole list"];
         public string BeforeYouCopy => words[
             "Vil du kopiere tekst eller bilder?",
             "Vil du kopiere tekst eller bilete?",
             "Would you like to copy text or pictures?"];
         public string AskTheCentreFirst => words[
-            "Spør senteret som står bak saken først. Bilder og historier handler om ekte mennesker, som kan ombestemme seg. En liste herfra oppdaterer seg selv når noe blir trukket tilbake. Det gjør ikke en kopi.",
-            "Spør senteret som står bak saka først. Bilete og historier handlar om ekte menneske, som kan ombestemme seg. Ei liste herifrå oppdaterer seg sjølv når noko blir trekt tilbake. Det gjer ikkje ein kopi.",
+            "Spør senteret som står bak saken først. Bilder og historier handler om ekte mennesker, som kan ombestemme seg. Det som blir trukket tilbake, forsvinner fra en liste på nettstedet ditt, men ikke fra en kopi.",
+            "Spør senteret som står bak saka først. Bilete og historier handlar om ekte menneske, som kan ombestemme seg. Det som blir trekt tilbake, forsvinn frå ei liste på nettstaden din, men ikkje frå ein kopi.",
             "First ask the centre behind the update. Pictures and stories are about real people, who can change their "
-            + "minds. A list from here updates itself when something is withdrawn. A copy does not."];
+            + "minds. What is withdrawn disappears from a list on your website, but not from a copy."];
         public string ContactTheCentres => words["Kontakt sentrene", "Kontakt sentera", "Contact the centres"];
         public string MoreOfTheList => words["Vis flere", "Vis fleire", "Show more"];
 
@@ -117,6 +133,12 @@ internal static class ShareWords
             "network" => words["Nettverk", "Nettverk", "Networks"],
             "region" => words["Region", "Region", "Region"],
             "place" => words["I nærheten av", "I nærleiken av", "Near"],
+            "county" => words["Fylker", "Fylke", "Counties"],
+            "forWhom" => words["Tilbud og ressurser for", "Tilbod og ressursar for", "Offerings and materials for"],
+            "join" => words["Slik blir folk med", "Slik blir folk med", "How people join"],
+            "online" => words["På nett eller med oppmøte", "På nett eller med oppmøte", "Online or in person"],
+            "anyTime" => words.IncludeAnyTime,
+            "placeholder" => "WordPress",
             "topic" => words["Temaer i recovery", "Tema i recovery", "Recovery topics"],
             "tag" => words["Emner", "Emne", "Tags"],
             "kind" => words["Type", "Type", "Kind"],

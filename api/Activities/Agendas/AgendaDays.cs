@@ -18,7 +18,7 @@ internal static class AgendaDays
     /// <summary>The selection with its days; by default a week from today. Null if they are more than so many, or none.</summary>
     public static AgendaSelection? Days(this QueryReader query, HttpContext http, int mostDays)
     {
-        var selection = query.Selection(SelectionRules.Agenda);
+        var selection = query.Selection(SelectionRules.Dates);
         var today = DateOnly.FromDateTime(NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow()));
         if (selection.From < earliest || selection.From >= latest || selection.To > latest || selection.To < selection.From)
         {
@@ -31,9 +31,9 @@ internal static class AgendaDays
     }
 
     /// <summary>Documents the selection of the agenda, with the defaults and limits of its period.</summary>
-    public static void TakesAgenda(this EndpointBuilder builder, string from, string to) => builder.TakesSelection(
-        SelectionRules.Agenda, "when items take place",
-        ("network", "Only activities have a network."), ("place", "What is online is included."), ("from", from), ("to", to));
+    public static void TakesAgenda(this EndpointBuilder builder, string from, string to, SelectionRules? rules = null) => builder.TakesSelection(
+        rules ?? SelectionRules.Dates, "when items take place",
+        ("network", "Only activities have a network."), ("place", "What is online is near every town."), ("from", from), ("to", to));
 
     extension(Page page)
     {

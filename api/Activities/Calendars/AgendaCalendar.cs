@@ -22,7 +22,7 @@ internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Proble
     public static ValueTask<AgendaCalendarFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaCalendarFilter(query.Selection(SelectionRules.Agenda), query.Problem));
+        return new(new AgendaCalendarFilter(query.Selection(SelectionRules.Dates), query.Problem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>

@@ -55,6 +55,7 @@ internal static class ApiDocument
 
         ResponseRules.AddComponents(document, context.ApplicationServices);
         InlineFiles(document);
+        DescribeJsonFeeds(document);
         DescribeRoundTrips(document);
     }
 
@@ -68,6 +69,21 @@ internal static class ApiDocument
                               select operation.Value)
         {
             write.Description += " It also takes what `GET` returned, and ignores the read-only fields.";
+        }
+    }
+
+    /// <summary>A JSON Feed is no string. It gets no type, so that generated clients still return every format as a stream.</summary>
+    private static void DescribeJsonFeeds(OpenApiDocument document)
+    {
+        var feeds = from path in document.Paths.Values
+                    from operation in path.Operations ?? []
+                    from response in operation.Value.Responses ?? []
+                    from content in response.Value.Content ?? new Dictionary<string, OpenApiMediaType>()
+                    where content.Key.StartsWith("application/feed+json", StringComparison.Ordinal)
+                    select content.Value;
+        foreach (var feed in feeds)
+        {
+            feed.Schema = new OpenApiSchema { Format = "binary", Description = "A JSON object as in https://jsonfeed.org/version/1.1." };
         }
     }
 

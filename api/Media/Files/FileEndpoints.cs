@@ -25,11 +25,14 @@ internal sealed class FileEndpoints : IEndpoints
 
     private static async Task<ApiResult<StoredFileResponse>> Upload(FileUpload upload, IGrainFactory grains, FileIntake intake, CancellationToken cancellation)
     {
-        var stored = await grains.File(upload.Made).Store(upload.Command!, upload.Draft!, cancellation);
+        var id = await upload.Id(grains, cancellation);
+        var stored = await grains.File(id).Store(upload.Command!, upload.Draft!, cancellation);
 
         // A refused or repeated request has left parts that belong to no file. Those of a stored one stay.
         await intake.Discard(upload.Draft!.Parts);
-        return stored.ToResult(StoredFileResponse.From) with { Status = StatusCodes.Status201Created, Location = $"/v1/files/{upload.Made}" };
+        var result = stored.ToResult(StoredFileResponse.From);
+        var isNew = stored.Position > 0;
+        return isNew ? result with { Location = $"/v1/files/{id}" } : result with { Status = StatusCodes.Status200OK };
     }
 
     private static async Task<ApiResult<StoredFileResponse>> Get(FileId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>

@@ -8,7 +8,7 @@ internal static class FileOperations
     private static readonly Access editors = Access.Of(Role.Editor, "the file's owner");
 
     public static Operation UploadFile { get; } = Operation.Write("uploadFile", "Uploads a file for a centre, or a new version of one.", "files.write", 201)
-        .For(editors);
+        .For(editors) with { MayBeThere = true, MayBeGone = true };
     public static Operation GetFile { get; } = Operation.Read("getFile", "Returns a file's name, size and URL.");
     public static Operation DeleteFile { get; } = Operation.Write("deleteFile", "Erases a version of a file that no update shows.", "files.write", 204)
         .For(editors);

@@ -8,6 +8,7 @@ using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Idempotency;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Pictures;
 using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
@@ -20,14 +21,19 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     /// <summary>That of any file is first, because generated clients send the first one.</summary>
     private static readonly string[] mediaTypes = ["application/octet-stream", .. FileKind.All.Select(it => it.MediaType).Distinct()];
 
+    private string? ExternalId { get; init; }
+
     /// <summary>The id of the new version. A repeated request gets the same id.</summary>
-    public FileId Made => new(CommandIds.Made("fil", Command!.Id));
+    public async Task<FileId> Id(IGrainFactory grains, CancellationToken cancellation) => new(ExternalId is null
+        ? CommandIds.Made("fil", Command!.Id)
+        : await grains.ExternalIds.Derive("fil", Draft!.Owner, ExternalId, cancellation));
 
     public static async ValueTask<FileUpload?> BindAsync(HttpContext http)
     {
         var request = http.Request;
         QueryReader query = new(http);
         var (owner, replaces, name) = (query.Id<OrganisationId>("owner"), query.Id<FileId>("replaces"), query.Text("name", FileIntake.LongestName));
+        var externalId = query.Text("externalId", PictureUpload.LongestExternalId);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
             return Refused(GatewayProblems.IdempotencyKey);
@@ -63,7 +69,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             return new FileUpload(
                 new(http.Caller(), CommandIds.Of(http.Caller(), request.Method, path, key),
                     CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", Encoding.ASCII.GetBytes(file.Hash)), null),
-                file.ToDraft(owner!.Value, replaces), null);
+                file.ToDraft(owner!.Value, replaces), null) { ExternalId = externalId };
         }
         catch (OperationCanceledException) when (body.Problem is { } problem)
         {
@@ -80,6 +86,8 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
         builder.Needs("owner", "The centre that owns the file.", typeof(OrganisationId));
         builder.Needs("name", "The file name. Its ending says the type.", most: FileIntake.LongestName);
+        builder.Takes(
+            "externalId", "Your own id for this version of the file, so that a repeat adds nothing.", most: PictureUpload.LongestExternalId);
         builder.Takes("replaces", "The id of the version that this one replaces. The URL stays the same.", typeof(FileId));
     }
 

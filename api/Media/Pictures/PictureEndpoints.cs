@@ -37,9 +37,13 @@ internal sealed class PictureEndpoints : IEndpoints
             .Under(Chapter);
     }
 
-    private static async Task<ApiResult<PictureResponse>> Upload(PictureUpload upload, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Picture(upload.Made).Store(upload.Command!, upload.Owner, upload.Caption, upload.Files, cancellation)).ToResult(PictureResponse.From)
-            with { Status = StatusCodes.Status201Created, Location = $"/v1/pictures/{upload.Made}" };
+    private static async Task<ApiResult<PictureResponse>> Upload(PictureUpload upload, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var stored = await grains.Picture(upload.Made).Store(upload.Command!, upload.Owner, upload.Caption, upload.Files, cancellation);
+        var result = stored.ToResult(PictureResponse.From);
+        var isNew = stored.Position > 0;
+        return isNew ? result with { Location = $"/v1/pictures/{upload.Made}" } : result with { Status = StatusCodes.Status200OK };
+    }
 
     private static async Task<ApiResult<PictureResponse>> Get(PictureId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Picture(id).See(ForPictures(caller), cancellation)).ToResult(PictureResponse.From);

@@ -21,6 +21,9 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
     /// <summary>The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes those smaller first.</summary>
     public const int Largest = 15 * 1024 * 1024;
 
+    /// <summary>Long enough for the URL of the original.</summary>
+    public const int LongestExternalId = 2000;
+
     private const int LongestAlt = PictureCaptionLimits.Alt;
 
     /// <summary>That of any file is first, because generated clients send the first one and know from it that the body is a file.</summary>
@@ -29,13 +32,14 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
     private static readonly Problem noFile = new(422, "picture.no_file", "The request has no body. With curl, `--data-binary @picture.jpg` sends the file.");
 
     /// <summary>The id of the new picture. A repeated request gets the same id.</summary>
-    public PictureId Made => new(CommandIds.Made("pic", Command!.Id));
+    public PictureId Made { get; private init; }
 
     public static async ValueTask<PictureUpload?> BindAsync(HttpContext http)
     {
         var request = http.Request;
         QueryReader query = new(http);
         var owner = query.Id<OrganisationId>("owner");
+        var externalId = query.Text("externalId", LongestExternalId);
         var caption = new PictureCaption(query.Text("alt", LongestAlt, shortest: 0) ?? "", query.Number("focusX", 0) ?? 50, query.Number("focusY", 0) ?? 50);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
@@ -58,12 +62,19 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
             return Refused(refused);
         }
 
-        var (files, unreadable) = await PictureEncoder.EncodeInTurn(bytes, http.RequestAborted);
         var path = request.Path.Value!;
         Command command = new(
             http.Caller(), CommandIds.Of(http.Caller(), request.Method, path, key),
             CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", bytes), null);
-        return new PictureUpload(command, owner!.Value, caption, files, unreadable);
+        var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
+        PictureId id = new(externalId is null
+            ? CommandIds.Made("pic", command.Id)
+            : await grains.ExternalIds.Derive("pic", owner!.Value, externalId, http.RequestAborted));
+
+        // A mirror sends all its pictures every night, and encoding them would be most of the work.
+        var isStored = externalId is not null && (await grains.Picture(id).Get(http.RequestAborted)).Succeeded;
+        var (files, unreadable) = isStored ? ([], null) : await PictureEncoder.EncodeInTurn(bytes, http.RequestAborted);
+        return new PictureUpload(command, owner!.Value, caption, files, unreadable) { Made = id };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -71,6 +82,7 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
         builder.Needs("owner", "The centre that owns the picture.", typeof(OrganisationId));
         builder.Needs("alt", "The alternative text for people who cannot see the picture. Empty for a decorative picture.", most: LongestAlt);
+        builder.Takes("externalId", "Your own id for the picture, such as its URL, so that a repeat adds nothing.", most: LongestExternalId);
         builder.Takes("focusX", "The horizontal position of the focal point, in percent from the left edge. Default: 50.", typeof(int), 100, least: 0);
         builder.Takes("focusY", "The vertical position of the focal point, in percent from the top edge. Default: 50.", typeof(int), 100, least: 0);
     }

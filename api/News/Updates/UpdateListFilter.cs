@@ -6,7 +6,6 @@ using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
-using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
@@ -17,7 +16,7 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
 {
     private static readonly SelectionRules rules = SelectionRules.News with
     {
-        Parameters = SelectionRules.AllParameters.Remove("q"),
+        Parameters = SelectionRules.AllParameters.Remove("q").Remove("placeholder"),
         TakesUnknownTopic = true,
     };
 
@@ -32,7 +31,6 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
             Selection = query.Selection(rules),
             IsMaterial = query.Word<YesOrNo>("isMaterial") == YesOrNo.True,
             Material = query.Word<MaterialKind>("material"),
-            ForWhom = query.Word<ForWhom>("forWhom"),
             Language = query.Text("language", 64),
         };
         var page = query.Page();
@@ -50,7 +48,6 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
             ("centre", "An update is of all that publish it."), ("kind", "Only materials have a kind."), ("lang", "That text comes first."));
         builder.Takes("isMaterial", "true for materials only.", typeof(YesOrNo));
         builder.Takes("material", "Only materials of this kind.", typeof(MaterialKind));
-        builder.Takes("forWhom", "Only materials for these people, or for everybody.", typeof(ForWhom));
         builder.Takes("language", "Only materials with a text in this language. To choose the text of any update, use `lang`.", most: 64);
         builder.Takes("state", "Only updates in this state.", typeof(UpdateState));
         builder.TakesPage();

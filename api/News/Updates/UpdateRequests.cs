@@ -47,7 +47,7 @@ internal sealed record UpdateTextRequest
 }
 
 /// <summary>A new update.</summary>
-internal sealed record UpdateRequest
+internal sealed record UpdateRequest : UpdateContentRequest
 {
     public static Problem ScheduleOutOfScope { get; } = new(
         403, "update.schedule_out_of_scope",
@@ -69,41 +69,6 @@ internal sealed record UpdateRequest
     /// <summary>The source of the text: an activity's minutes, or a part of its group work.</summary>
     public SourceRequest? Source { get; init; }
 
-    /// <summary>Keys of recovery topics, see <c>GET /v1/topics</c>.</summary>
-    [MaxLength(10), Each(1, 64), Distinct]
-    public ImmutableArray<string> Topics { get; init; } = [];
-
-    [MaxLength(UpdateContentLimits.TagsItems), Each(1, UpdateContentLimits.Tags), Distinct]
-    public ImmutableArray<string> Tags { get; init; } = [];
-
-    /// <summary>The centres to invite to co-publish the update.</summary>
-    [MaxLength(200), Distinct]
-    public ImmutableArray<OrganisationId> InviteCentres { get; init; } = [];
-
-    /// <summary>The member organisations to invite to co-publish the update. They answer as centres do.</summary>
-    [MaxLength(200), Distinct]
-    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
-
-    /// <summary>The networks in whose feeds the update appears.</summary>
-    [MaxLength(50), Distinct]
-    public ImmutableArray<NetworkId> Networks { get; init; } = [];
-
-    public Audience Audience { get; init; }
-
-    /// <summary>The id of the main picture, which must belong to the owner.</summary>
-    public PictureId? Picture { get; init; }
-
-    /// <summary>The ids of its files, which must belong to the owner, see <c>POST /v1/files</c>.</summary>
-    [MaxLength(20), Distinct]
-    public ImmutableArray<FileId> Files { get; init; } = [];
-
-    /// <summary>Films and sound on other websites.</summary>
-    [MaxLength(MediaLink.Most)]
-    public ImmutableArray<MediaRecord> Media { get; init; } = [];
-
-    /// <summary>Marks the update as material, which stays in its list however old it is.</summary>
-    public MaterialRecord? Material { get; init; }
-
     /// <summary>True to publish the update at once. Otherwise it is a draft, which <c>POST …/publish</c> publishes.</summary>
     public bool Publish { get; init; }
 
@@ -120,16 +85,14 @@ internal sealed record UpdateRequest
     /// </summary>
     public UpdateId? CopyOf { get; init; }
 
-    public UpdateDraft ToDraft() =>
-        new(Owner, new([.. (Texts ?? []).Select(text => text.ToText())], Topics, Tags, Networks, Audience, Picture)
-            {
-                Media = [.. Media.Select(it => it.ToLink())], Material = Material?.ToMaterial(),
-            }, InviteCentres,
-        PublishAt: PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt), Source: Source?.ToSource())
-        {
-            Publish = Publish, Files = Files, RequiresBody = RequireBody, CopyOf = CopyOf,
-            InviteMembers = InviteMembers,
-        };
+    public UpdateDraft ToDraft() => DraftOf(Owner, Texts ?? []) with
+    {
+        PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt),
+        Source = Source?.ToSource(),
+        Publish = Publish,
+        RequiresBody = RequireBody,
+        CopyOf = CopyOf,
+    };
 }
 
 /// <summary>
@@ -179,6 +142,14 @@ internal sealed record UpdatePatch : IMergePatch
     [MaxLength(MediaLink.Most)]
     public ImmutableArray<MediaRecord>? Media { get; init; }
 
+    /// <summary>Where it was first published. An empty string removes it.</summary>
+    [StringLength(UpdateContentLimits.OriginalUrl)]
+    public string? OriginalUrl { get; init; }
+
+    /// <summary>When it was first published elsewhere. An empty string removes it. It cannot change after the publication.</summary>
+    [OriginalDate]
+    public string? OriginalDate { get; init; }
+
     /// <summary>The kind of material.</summary>
     public MaterialPatch? Material { get; init; }
 
@@ -213,6 +184,9 @@ internal sealed record UpdatePatch : IMergePatch
         Files = Files,
         Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
         Material = IsMaterial is false ? null : Material?.ToMaterial(),
+        OriginalUrl = OriginalUrl,
+        OriginalDate = OriginalDateAttribute.Read(OriginalDate),
+        HasNoOriginalDate = OriginalDate is "",
         IsNoMaterial = IsMaterial is false,
         KeepsForWhom = Material is { ForWhom: null },
         ErasesOldFiles = EraseOldFiles is true,

@@ -105,6 +105,26 @@ internal sealed record UpdateResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
+    /// <summary>Where it was first published.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OriginalUrl { get; init; }
+
+    /// <summary>When it was first published elsewhere.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? OriginalDate { get; init; }
+
+    /// <summary>Your id for the post. Only under <c>/v1/external-updates</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExternalId { get; init; }
+
+    /// <summary>True once staff have edited, withdrawn or erased it. Only under <c>/v1/external-updates</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Locked { get; init; }
+
+    /// <summary>What a <c>PUT</c> under <c>/v1/external-updates</c> did.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MirrorResult? Result { get; init; }
+
     /// <summary>Where people read a public update.</summary>
     public static string PageOf(UpdateId id) => $"/updates/{id}.html";
 
@@ -149,6 +169,8 @@ internal sealed record UpdateResponse(
         Material: MaterialRecord.From(view.Content.Material),
         RemovedFrom: NetworkRemovalResponse.From(view.Removals))
     {
+        OriginalUrl = view.Content.OriginalUrl,
+        OriginalDate = view.Content.OriginalDate,
         Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
     };
 }

@@ -28,7 +28,7 @@ internal sealed record AgendaFeedFilter(Selection Selection, Page Page) : IBound
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesAgenda(from: "Default: now.", to: "Default: no end.");
+        builder.TakesAgenda(from: "Default: now.", to: "Default: no end.", SelectionRules.Agenda);
         builder.TakesPage();
     }
 }
@@ -40,15 +40,16 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
     {
         var page = request.Page;
         var wanted = AgendaSelection.NextOfEach(request.Selection, at.Today);
-        var agenda = await grains.AgendaQueries.Read(wanted, page.AfterOccurrence, page.Limit, cancellation);
-        var items = agenda.Items.Select(it => ListedItem.Of(it, at));
+        var agenda = await ListedAgenda.Read(grains, wanted, page.AfterOccurrence, page.Limit, at, cancellation);
+        var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)
         {
             var elsewhere = AgendaItem.Elsewhere(at);
             items = items.DefaultIfEmpty(new("agenda", elsewhere.Title, elsewhere.Text, elsewhere.Address) { RssKey = elsewhere.Key });
         }
 
-        return OutputOf(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], page.NextOf(agenda)));
+        var next = agenda.Next is { } cursor ? page.Next(cursor.Write()) : null;
+        return OutputOf(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], next));
     }
 
     public async Task<FeedOutput> Responses(FeedRequest request, SiteContext at, CancellationToken cancellation)

@@ -25,7 +25,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
     /// <summary>The problem of a feed or calendar; null if everything exists, also the period.</summary>
     public static Problem? UnknownToFeed(Selection selection, SiteContext at) => selection.HasEmptyPeriod
         ? GatewayProblems.Query.With([new("to", ["must be the day of `from`, or later than `from`"])])
-        : Unknown(selection, at, name => name == "region" ? null : FeedEndpoints.NotFound);
+        : Unknown(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
 
     /// <param name="selection">The selection.</param>
     /// <param name="at">The names of what exists.</param>
@@ -42,6 +42,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
         {
             "region" when at.Regions.Any() => $"The centres' regions are {string.Join(", ", at.Regions)}.",
             "region" => "No centre has named its region.",
+            "county" => $"The counties are {string.Join(", ", SelectionNames.AllCounties)}.",
             "place" => "Check the spelling, or send a Norwegian postcode.",
             _ => $"`/v1/{unknown.Key}s` has the ids of all.",
         };

@@ -2,6 +2,7 @@ using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Feeds;
+using NetworkBackend.Offerings;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
@@ -11,6 +12,7 @@ namespace NetworkBackend.Api.Selections;
 internal static class SelectionParameters
 {
     private const int LongestIds = SelectionReader.MostValues * 65;
+    private const string Ways = "Only items that people join in this way, or in any of several. Cancelled and full dates stay listed.";
     private const string Topics = "Only items on this recovery topic of `/v1/topics`, or on any of several, separated by commas.";
 
     public static Selection Selection(this QueryReader query, SelectionRules rules)
@@ -44,7 +46,15 @@ internal static class SelectionParameters
             LongestIds),
         "network" => Text(name, "Only items of these networks: ids, separated by commas.", LongestIds),
         "region" => Text(name, "Only items of centres with this `region`, for example Innlandet. Repeat it for several."),
+        "place" when rules.Parameters.Contains("county") => Text(
+            name, "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."),
         "place" => Text(name, "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."),
+        "county" => Text(name, "Only items in these counties, separated by commas: where they happen, or for texts where their centres are."),
+        "forWhom" => new(name, "Only offerings and materials for these people, or for any of several, separated by commas.", typeof(ForWhom)),
+        "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
+        "online" => new(name, "true for what people can join online or by telephone, false for what they can come to.", typeof(YesOrNo)),
+        "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),
+        "placeholder" => new(name, "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.", typeof(YesOrNo)),
         "topic" when rules.TakesUnknownTopic => Text(name, Topics),
         "topic" => Words(name, Topics, [.. RecoveryTopic.All.Select(it => it.Key)]),
         "tag" => Text(name, "Only items with this tag of `/v1/tags`, in any letter case. Repeat it for any of several.", SelectionReader.LongestTag),

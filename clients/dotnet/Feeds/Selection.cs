@@ -8,13 +8,32 @@ namespace NetworkBackend.ApiClient;
 public sealed record Selection
 {
     public IReadOnlyList<string> Centre { get; init; } = [];
+    public IReadOnlyList<string> Member { get; init; } = [];
     public IReadOnlyList<string> Network { get; init; } = [];
     public IReadOnlyList<string> Region { get; init; } = [];
     public IReadOnlyList<string> Topic { get; init; } = [];
     public IReadOnlyList<string> Tag { get; init; } = [];
     public IReadOnlyList<string> Kind { get; init; } = [];
 
-    /// <summary>Within 60 km of this town or postcode.</summary>
+    /// <summary>In the agenda, where it happens; otherwise where its centres are.</summary>
+    public IReadOnlyList<string> County { get; init; } = [];
+
+    /// <summary>Offerings and materials for <c>users</c>, <c>relatives</c>, <c>young-people</c> or <c>staff</c>.</summary>
+    public IReadOnlyList<string> ForWhom { get; init; } = [];
+
+    /// <summary>Only in the agenda: how people take part, such as <c>walk-in</c>.</summary>
+    public IReadOnlyList<string> Join { get; init; } = [];
+
+    /// <summary>Only in the agenda: true for what people can join from home, false for what has a venue.</summary>
+    public bool? Online { get; init; }
+
+    /// <summary>Only for the URL of the agenda's feed files: also offerings without times.</summary>
+    public bool? AnyTime { get; init; }
+
+    /// <summary>Only for the URL of feed files: one item instead of none.</summary>
+    public bool? Placeholder { get; init; }
+
+    /// <summary>Within 60 km of this town or postcode, or of several municipalities with commas between them.</summary>
     public string? Place { get; init; }
 
     /// <summary>Words to search for.</summary>
@@ -38,6 +57,13 @@ public sealed record Selection
         ["topic"] = Joined(Topic),
         ["tag"] = Tag.ToArray(),
         ["kind"] = Joined(Kind),
+        ["member"] = Joined(Member),
+        ["county"] = Joined(County),
+        ["forWhom"] = Joined(ForWhom),
+        ["join"] = Joined(Join),
+        ["online"] = Flag(Online),
+        ["anyTime"] = Flag(AnyTime),
+        ["placeholder"] = Flag(Placeholder),
         ["place"] = Place,
         ["q"] = Q,
         ["from"] = From?.Text,
@@ -45,6 +71,8 @@ public sealed record Selection
         ["lang"] = Lang,
         ["limit"] = Limit?.ToString(CultureInfo.InvariantCulture),
     });
+
+    private static string? Flag(bool? value) => value?.ToString().ToLowerInvariant();
 
     private static string? Joined(IReadOnlyList<string> values) => values.Count == 0 ? null : string.Join(',', values);
 }

@@ -64,4 +64,8 @@ public class ApiException(HttpStatusCode status, Problem problem) : Exception
 public sealed class ConflictException(Problem problem) : ApiException(HttpStatusCode.PreconditionFailed, problem);
 
 /// <summary>No whole response arrived, even after retries. A write may still have been carried out.</summary>
-public sealed class ConnectionException(string message) : HttpRequestException(message);
+public sealed class ConnectionException(string message) : HttpRequestException(message)
+{
+    /// <summary>True if the server has no TLS or an invalid certificate. Retries would hide that for a minute.</summary>
+    internal bool IsPermanent { get; init; }
+}

@@ -9,6 +9,9 @@ public sealed record ApiResponse(HttpStatusCode Status, HttpResponseHeaders Head
 {
     public string? ETag => Headers.ETag?.ToString();
 
+    /// <summary>The media type and the file name of the body.</summary>
+    public HttpContentHeaders? ContentHeaders { get; init; }
+
     /// <summary>The body as your own record, a <c>JsonElement</c> or a <c>JsonNode</c>.</summary>
     public T Read<T>()
     {

@@ -19,7 +19,7 @@ internal static class Retries
         {
             ApiException refusal when !IsTransient(refusal) || refusal.RetryAfter > longestRetryAfter => null,
             ApiException refusal when refusal.RetryAfter > backoff => refusal.RetryAfter,
-            ApiException or ConnectionException => backoff,
+            ApiException or ConnectionException { IsPermanent: false } => backoff,
             _ => null,
         };
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Runtime.CompilerServices;
+using System.Security.Authentication;
 using System.Text;
 
 namespace NetworkBackend.ApiClient;
@@ -88,7 +89,7 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
             var status = message.RequestUri == url ? response.StatusCode : HttpStatusCode.Redirect;
             var retryAfter = response.Headers.RetryAfter?.Delta ?? (response.Headers.RetryAfter?.Date - options.Clock.GetUtcNow());
             return (int)status is < 300 or 304
-                ? new(status, response.Headers, body)
+                ? new(status, response.Headers, body) { ContentHeaders = response.Content.Headers }
                 : throw ApiException.From(status, Redact(Encoding.UTF8.GetString(body)), retryAfter);
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException or OperationCanceledException)
@@ -97,7 +98,10 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
 
             // Only the words of the cause, so that the key can be taken out of them.
             var reason = failure is OperationCanceledException ? "The request timed out." : Redact(failure.GetBaseException().Message);
-            throw new ConnectionException($"No response from {Origin}: {reason}");
+            throw new ConnectionException($"No response from {Origin}: {reason}")
+            {
+                IsPermanent = failure.InnerException is AuthenticationException,
+            };
         }
     }
 

@@ -41,7 +41,11 @@ public sealed record NewRegistration(string Mode) : ParticipantDetails
 /// </summary>
 public sealed record Registration(
     string Id, string State, string Mode, int Party, int? Place, DateTimeOffset? OfferExpires,
-    string? ExternalId, string? PrivateLink) : ParticipantDetails;
+    string? ExternalId, string? PrivateLink) : ParticipantDetails
+{
+    /// <summary>Check this too: a registration keeps its state when the activity is cancelled or postponed.</summary>
+    public string? ActivityState { get; init; }
+}
 
 /// <summary>The result for one row of a list: its registration, or the code and detail of its error.</summary>
 public sealed record RegistrationResult(

@@ -33,6 +33,12 @@ public sealed class RegistrationsClient
         string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         _transport.SendAsync<Registration>(new(HttpMethod.Patch, PathOf(activity, id), change, idempotencyKey), cancellationToken);
 
+    /// <summary>Takes the seats of a registration whose state is <c>offered</c>, before the offer expires.</summary>
+    public Task<Registration> AcceptOfferAsync(
+        string activity, string id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync<Registration>(
+            new(HttpMethod.Post, $"{PathOf(activity, id)}/accept", Body: null, idempotencyKey), cancellationToken);
+
     public Task<Registration> CancelAsync(
         string activity, string id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         _transport.SendAsync<Registration>(

@@ -8,7 +8,21 @@ public sealed record Update(
     string Id, string State, int Revision, string Owner, IReadOnlyList<RenderedText> Texts,
     IReadOnlyList<string> Topics, IReadOnlyList<string> Tags, IReadOnlyList<string> Networks, string Audience,
     IReadOnlyList<CentreConsent> Centres, string? Picture, IReadOnlyList<AttachedFile>? Files, string? Page,
-    DateTimeOffset Created, DateTimeOffset? PublishAt, DateTimeOffset? Published, DateTimeOffset? Revised) : Versioned;
+    DateTimeOffset Created, DateTimeOffset? PublishAt, DateTimeOffset? Published, DateTimeOffset? Revised) : Versioned
+{
+    public IReadOnlyList<CentreConsent>? Members { get; init; }
+    public string? OriginalUrl { get; init; }
+    public DateTimeOffset? OriginalDate { get; init; }
+
+    /// <summary>This and the next two come only from <see cref="ExternalUpdatesClient"/>.</summary>
+    public string? ExternalId { get; init; }
+
+    /// <summary>True once staff have edited, withdrawn or erased it.</summary>
+    public bool? Locked { get; init; }
+
+    /// <summary><c>created</c>, <c>changed</c>, <c>unchanged</c> or <c>ignored</c>.</summary>
+    public string? Result { get; init; }
+}
 
 /// <param name="Language"><c>nb</c>, <c>nn</c>, <c>se</c>, <c>en</c> or <c>nb-x-lettlest</c>.</param>
 /// <param name="Title">Plain text.</param>
@@ -39,6 +53,14 @@ public abstract record UpdateFields : ApiObject
     /// <summary>Centres to ask to co-publish it. Earlier invitations stay.</summary>
     public IReadOnlyList<string>? InviteCentres { get; init; }
 
+    public IReadOnlyList<string>? InviteMembers { get; init; }
+
+    /// <summary>Where it was first published.</summary>
+    public string? OriginalUrl { get; init; }
+
+    /// <summary>When it was first published. It sorts the update, and is fixed at publication.</summary>
+    public DateTimeOffset? OriginalDate { get; init; }
+
     /// <summary><c>public</c> or <c>members</c>.</summary>
     public string? Audience { get; init; }
 
@@ -61,7 +83,28 @@ public sealed record UpdateChange : UpdateFields
 
     /// <inheritdoc cref="TextChange.NewContent"/>
     public bool? NewContent { get; init; }
+
+    /// <summary>Erases permanently what only earlier revisions have.</summary>
+    public bool? EraseEarlier { get; init; }
 }
+
+/// <summary>Texts to erase, by default in all languages. Readers see the reason, so it must not repeat them.</summary>
+public sealed record Redaction(int Revision, string Reason, IReadOnlyList<string>? Languages = null) : ApiObject;
+
+/// <summary>A whole post of your website. Content that you leave out is removed.</summary>
+public sealed record ExternalPost(IReadOnlyList<UpdateText> Texts) : UpdateFields
+{
+    /// <summary>False leaves a new update as a draft for staff.</summary>
+    public bool? Publish { get; init; }
+
+    /// <inheritdoc cref="TextChange.NewContent"/>
+    public bool? NewContent { get; init; }
+
+    /// <inheritdoc cref="UpdateChange.EraseEarlier"/>
+    public bool? EraseEarlier { get; init; }
+}
+
+public sealed record ExternalUpdateSummary(string ExternalId, string Id, string State, bool Locked) : ApiObject;
 
 /// <param name="Title">Plain text.</param>
 /// <param name="Body">Plain text or Markdown.</param>

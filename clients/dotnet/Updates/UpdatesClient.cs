@@ -38,6 +38,11 @@ public sealed class UpdatesClient
         Update update, string reason, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         Write(update, HttpMethod.Post, "/withdraw", new { reason }, idempotencyKey, cancellationToken);
 
+    /// <summary>Erases the texts of a revision permanently, with the pictures and files that only it has.</summary>
+    public Task<Update> RedactAsync(
+        string id, Redaction redaction, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync<Update>(new(HttpMethod.Post, $"{PathOf(id)}/redactions", redaction, idempotencyKey), cancellationToken);
+
     /// <summary>Deletes an update that was never published.</summary>
     public Task DeleteDraftAsync(
         Update update, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>

@@ -1,8 +1,13 @@
 import { Changes } from "./changes.js";
+import { ExternalUpdates } from "./external-updates.js";
 import { Feeds } from "./feeds.js";
+import { Keys } from "./keys.js";
+import { Networks } from "./networks.js";
 import { Registrations } from "./registrations.js";
+import { Responses } from "./responses.js";
 import { type ApiResponse, type CallOptions, type ClientOptions, type RequestOptions, Transport } from "./transport.js";
 import { Updates } from "./updates.js";
+import { Uploads } from "./uploads.js";
 import type { Query } from "./urls.js";
 import { Webhooks } from "./webhooks.js";
 
@@ -11,6 +16,11 @@ export class NetworkClient {
   readonly feeds: Feeds;
   readonly updates: Updates;
   readonly registrations: Registrations;
+  readonly externalUpdates: ExternalUpdates;
+  readonly uploads: Uploads;
+  readonly responses: Responses;
+  readonly networks: Networks;
+  readonly keys: Keys;
   readonly changes: Changes;
   readonly webhooks: Webhooks;
   readonly #transport: Transport;
@@ -21,6 +31,11 @@ export class NetworkClient {
     this.feeds = new Feeds(this.#transport);
     this.updates = new Updates(this.#transport);
     this.registrations = new Registrations(this.#transport);
+    this.externalUpdates = new ExternalUpdates(this.#transport);
+    this.uploads = new Uploads(this.#transport);
+    this.responses = new Responses(this.#transport);
+    this.networks = new Networks(this.#transport);
+    this.keys = new Keys(this.#transport);
     this.webhooks = new Webhooks(this.#transport);
     // Without the key, so that nothing which only staff may see gets into a copy.
     this.changes = new Changes(new Transport(url, { ...options, key: undefined }));

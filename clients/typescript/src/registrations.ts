@@ -36,6 +36,11 @@ export class Registrations {
     return this.transport.json("PATCH", one(activity, id), { ...options, body: change });
   }
 
+  /** Takes the seats of a registration whose state is `offered`, before `offerExpires`. */
+  acceptOffer(activity: string, id: string, options?: WriteOptions): Promise<Registration> {
+    return this.transport.json("POST", `${one(activity, id)}/accept`, options);
+  }
+
   cancel(activity: string, id: string, options?: WriteOptions): Promise<Registration> {
     return this.transport.json("POST", `${one(activity, id)}/cancel`, options);
   }

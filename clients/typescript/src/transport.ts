@@ -139,6 +139,8 @@ export class Transport {
       caller?.throwIfAborted();
       // Only the words of the cause: its object can hold the request, with the key.
       const reason = this.#redact(String((error instanceof Error && error.cause) || error));
+      // Repeating cannot help, and would hide the mistake for a minute.
+      if (reason.includes("wrong version number")) throw new ConnectionError(`${this.origin} does not speak HTTPS.`);
       return new ConnectionError(`No response from ${this.origin}: ${reason}`);
     } finally {
       clearTimeout(timer);

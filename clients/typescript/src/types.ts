@@ -22,12 +22,25 @@ export interface Problem {
 /** An item has to match every field, and any of its values. */
 export interface Selection {
   centre?: string[];
+  member?: string[];
   network?: string[];
   region?: string[];
   topic?: string[];
   tag?: string[];
   kind?: string[];
-  /** Within 60 km of this town or postcode. */
+  /** In the agenda, where it happens; otherwise where its centres are. */
+  county?: string[];
+  /** Offerings and materials for these people. */
+  forWhom?: Open<"users" | "relatives" | "young-people" | "staff">[];
+  /** Only in the agenda: how people take part. */
+  join?: Open<"walk-in" | "call" | "contact-first" | "sign-up" | "referral">[];
+  /** Only in the agenda: true for what people can join from home, false for what has a venue. */
+  online?: boolean;
+  /** Only for `feeds.url` of the agenda's feed files: also offerings without times. */
+  anyTime?: boolean;
+  /** Only for `feeds.url` of feed files: one item instead of none. */
+  placeholder?: boolean;
+  /** Within 60 km of this town or postcode, or of several municipalities with commas between them. */
   place?: string;
   /** Words to search for. */
   q?: string;
@@ -110,9 +123,17 @@ export interface Update {
     consent: Open<"owner" | "invited" | "accepted" | "declined" | "withdrawn">;
     comment?: string;
   }[];
+  members?: Update["centres"];
+  originalUrl?: string;
+  originalDate?: string;
   picture?: string;
   files?: { id: string; name: string; mediaType: string; bytes: number; url: string }[];
   created: string;
+  /** This and the next two come only from `externalUpdates`. */
+  externalId?: string;
+  /** True once staff have edited, withdrawn or erased it. */
+  locked?: boolean;
+  result?: Open<"created" | "changed" | "unchanged" | "ignored">;
   publishAt?: string;
   published: string | null;
   revised: string | null;
@@ -125,6 +146,11 @@ type UpdateFields = {
   networks?: string[];
   /** Centres to ask to co-publish it. Earlier invitations stay. */
   inviteCentres?: string[];
+  inviteMembers?: string[];
+  /** Where it was first published. */
+  originalUrl?: string;
+  /** When it was first published. It sorts the update, and is fixed at publication. */
+  originalDate?: string | Date;
   audience?: Open<"public" | "members">;
   picture?: string;
   files?: string[];
@@ -143,6 +169,111 @@ export interface UpdateChange extends UpdateFields {
   /** All languages: those that you leave out are removed. */
   texts?: UpdateText[];
   newContent?: boolean;
+  /** Erases permanently what only earlier revisions have. */
+  eraseEarlier?: boolean;
+}
+
+export interface Redaction {
+  revision: number;
+  /** Readers see it, so it must not repeat what is erased. */
+  reason: string;
+  /** Default: all. */
+  languages?: Language[];
+}
+
+/** A whole post of your website. Content that you leave out is removed. */
+export interface ExternalPost extends UpdateFields {
+  texts: UpdateText[];
+  /** False leaves a new update as a draft for staff. */
+  publish?: boolean;
+  newContent?: boolean;
+  eraseEarlier?: boolean;
+}
+
+export interface ExternalUpdateSummary {
+  externalId: string;
+  id: string;
+  state: Update["state"];
+  locked: boolean;
+}
+
+export interface UploadedPicture {
+  id: string;
+  alt: string;
+  url: string;
+  width: number;
+  height: number;
+}
+
+export interface UploadedFile {
+  id: string;
+  name: string;
+  mediaType: string;
+  bytes: number;
+  url: string;
+}
+
+export interface Submission {
+  consultation: string;
+  at: string;
+  sha256: string;
+  publishedUrl: string | null;
+  /** All that answered. Only `sign` and `sign-except` stand behind the text. */
+  signatories: {
+    centre: string;
+    name: string;
+    verdict: Open<"sign" | "sign-except" | "dissent" | "abstain" | "no-comment">;
+    except: number[];
+  }[];
+}
+
+export interface NetworkProfile {
+  id: string;
+  kind: Open<"national" | "regional" | "learning">;
+  name: string;
+  purpose?: string;
+  goals: string[];
+  from: string | null;
+  to: string | null;
+  state: Open<"active" | "closed">;
+  membersPublish?: boolean;
+}
+
+export interface NetworkChange {
+  name?: string;
+  purpose?: string;
+  goals?: string[];
+  from?: string;
+  to?: string;
+  membersPublish?: boolean;
+}
+
+export interface NewNetwork extends NetworkChange {
+  kind: NetworkProfile["kind"];
+  name: string;
+}
+
+export interface NewMembership {
+  member: string;
+  role?: Membership["role"];
+}
+
+export interface Membership {
+  network: string;
+  member: string;
+  role: Open<"member" | "coordinator" | "observer" | "supporter">;
+  state: Open<"invited" | "applied" | "active" | "left">;
+  since: string | null;
+  until: string | null;
+}
+
+export interface CurrentKey {
+  id: string | null;
+  organisation: string | null;
+  permissions: string[];
+  expires: string | null;
+  /** When it stops working after a rotation. */
+  retires: string | null;
 }
 
 export interface TextChange {
@@ -188,6 +319,8 @@ export interface Registration extends RegistrationChange {
   party: number;
   /** The place on the waiting list. */
   place: number | null;
+  /** Check this too: a registration keeps its `state` when the activity is cancelled or postponed. */
+  activityState?: string;
   offerExpires: string | null;
   externalId?: string;
   privateLink?: string;

@@ -1,5 +1,14 @@
 import type { CallOptions, Transport, WriteOptions } from "./transport.js";
-import type { ConsentAnswer, NewUpdate, TextChange, Update, UpdateChange, Version, Versioned } from "./types.js";
+import type {
+  ConsentAnswer,
+  NewUpdate,
+  Redaction,
+  TextChange,
+  Update,
+  UpdateChange,
+  Version,
+  Versioned,
+} from "./types.js";
 import { path } from "./urls.js";
 
 type Result = Promise<Versioned<Update>>;
@@ -43,6 +52,11 @@ export class Updates {
       ifMatch: etag,
       body: { reason },
     });
+  }
+
+  /** Erases the texts of a revision permanently, with the pictures and files that only it has. */
+  redact(id: string, redaction: Redaction, options?: WriteOptions): Result {
+    return this.transport.versioned("POST", path`/v1/updates/${id}/redactions`, { ...options, body: redaction });
   }
 
   /** Deletes an update that was never published. */

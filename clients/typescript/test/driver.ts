@@ -1,6 +1,8 @@
 // What the system tests let this client do against a real server: node driver.js COMMAND URL KEY ARGUMENT…
 import assert from "node:assert/strict";
+import { openAsBlob } from "node:fs";
 import { ConflictError, FolderStore, NetworkClient } from "../src/index.js";
+import { mirror } from "./mirror.js";
 
 const [command, url = "", key, ...rest] = process.argv.slice(2);
 const [first = ""] = rest;
@@ -70,7 +72,54 @@ async function lists() {
   assert.deepEqual((await all(client.changes.pages())).at(-1)?.items, []);
 }
 
+async function erasure() {
+  const content = await openAsBlob("../../deploy/demo/files/forste-gang.pdf");
+  const file = { owner: "kbt", name: "Første gang.pdf", externalId: "typescript" };
+  await client.uploads.eraseFile((await client.uploads.file(content, file))?.id ?? "");
+  assert.equal(await client.uploads.file(content, file), undefined);
+
+  const { id } = await client.externalUpdates.put("kbt", "typescript", { texts: draft("Navn").texts, publish: false });
+  assert.deepEqual((await client.updates.redact(id, { revision: 1, reason: "Etter ønske" })).texts, []);
+  assert.ok((await client.externalUpdates.get("kbt", "typescript")).locked);
+}
+
+async function responses() {
+  const consultation = (await all(client.feeds.responses()))[0]?.consultation ?? "";
+  const letter = await client.responses.letter(consultation);
+  const digest = Buffer.from(await crypto.subtle.digest("SHA-256", await letter.arrayBuffer()));
+  assert.equal(digest.toString("hex"), (await client.responses.get(consultation)).sha256);
+  assert.match(`${letter.name} ${letter.type}`, /\.\w+ \w+\//);
+}
+
+async function networks() {
+  const { id } = await client.networks.create("typescript", { kind: "regional", name: "Nettverk i TypeScript" });
+  await client.networks.change(await client.networks.get(id), { purpose: "Lære" });
+  assert.equal((await all(client.networks.list())).find((it) => it.id === id)?.purpose, "Lære");
+  assert.equal((await client.networks.invite(id, { member: "sagatun" })).state, "invited");
+  assert.equal((await client.networks.leave(id, "sagatun")).state, "left");
+  assert.equal((await client.networks.accept(id, "kbt")).state, "active");
+  assert.ok((await all(client.networks.members(id))).some((it) => it.role === "coordinator"));
+}
+
+async function offers(activity: string) {
+  const seated = await client.registrations.create(activity, { mode: "physical", name: "Deltaker En" });
+  const waiting = await client.registrations.create(activity, { mode: "physical", name: "Deltaker To" });
+  await client.registrations.cancel(activity, seated.id);
+  assert.equal((await client.registrations.acceptOffer(activity, waiting.id)).state, "registered");
+}
+
+const withBlobs = (name: string, value: string) =>
+  name === "content" ? new Blob([Buffer.from(value, "base64")]) : value;
+
 switch (command) {
+  case "mirror":
+    await mirror(client, first, JSON.parse(rest[1] ?? "", withBlobs));
+    break;
+  case "call-as-leader":
+    await Promise.all([erasure(), responses(), networks(), offers(first)]);
+    assert.match(await client.keys.rotate((await client.keys.current()).id ?? ""), /^rbs_/);
+    await assert.rejects(new NetworkClient(url.replace("http", "https")).networks.get("any"), /does not speak HTTPS/);
+    break;
   case "publish":
     await Promise.all(rest.map(publish));
     break;

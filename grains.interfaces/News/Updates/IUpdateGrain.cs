@@ -78,6 +78,15 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("import")] Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation);
 
+    /// <summary>Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.</summary>
+    [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
+
+    /// <summary>Returns a mirrored update to its owner, in any state.</summary>
+    [Alias("get-external")] Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation);
+
+    /// <summary>Withdraws a mirrored update until it is mirrored again. Idempotent.</summary>
+    [Alias("withdraw-at-source")] Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation);
+
     /// <summary>Merges an imported update permanently into the centre's own update with the same content, and redirects to that. Idempotent.</summary>
     [Alias("merge")] Task<Outcome<UpdateView>> Merge(Command command, UpdateId into, CancellationToken cancellation);
 

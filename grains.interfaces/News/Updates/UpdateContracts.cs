@@ -134,6 +134,14 @@ public sealed partial record UpdateContent(
     [Id(1)]
     public ImmutableArray<MediaLink> Media { get; init; } = [];
 
+    /// <summary>Where it was first published.</summary>
+    [Id(15), Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true)]
+    public string? OriginalUrl { get; init; }
+
+    /// <summary>When it was first published elsewhere. This becomes its time of publication. Null in lists.</summary>
+    [Id(16)]
+    public DateTimeOffset? OriginalDate { get; init; }
+
     /// <summary>What kind of material it is; null for news.</summary>
     [Id(2)]
     public Material? Material { get; init; }
@@ -238,6 +246,18 @@ public sealed partial record UpdateChange(
     /// <summary>True if nobody has chosen the <see cref="Kind"/>: a change of what others have accepted is refused.</summary>
     [Id(10)]
     public bool IsKindUndecided { get; init; }
+
+    /// <summary>Where it was first published; empty to remove that.</summary>
+    [Id(15)]
+    public string? OriginalUrl { get; init; }
+
+    /// <summary>When it was first published elsewhere; fixed once it is published here.</summary>
+    [Id(16)]
+    public DateTimeOffset? OriginalDate { get; init; }
+
+    /// <summary>True to remove the original date.</summary>
+    [Id(17)]
+    public bool HasNoOriginalDate { get; init; }
 
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now) =>

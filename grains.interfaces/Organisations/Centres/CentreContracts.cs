@@ -155,6 +155,9 @@ public interface ICentreGrain : ITells
 [Alias("centre-queries"), GrainKey('q', "centres")]
 public interface ICentreQueries : IGrainWithStringKey
 {
+    /// <summary>Returns the regions that centres have left, and that no open one has now.</summary>
+    [Alias("former-regions")] Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation);
+
     /// <summary>Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only others.</summary>
     [Alias("list")]
     Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation);

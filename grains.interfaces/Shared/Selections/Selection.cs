@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Selections;
 
@@ -62,11 +64,35 @@ public sealed partial record Selection
     [Id(11)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
 
+    /// <summary>Counties as people type them. In the agenda: where it happens. Otherwise: where its centres are.</summary>
+    [Id(15)]
+    public ImmutableArray<string> Counties { get; init; } = [];
+
+    /// <summary>Whom an offering or a material is for.</summary>
+    [Id(16)]
+    public ImmutableArray<ForWhom> ForWhom { get; init; } = [];
+
+    /// <summary>How people usually take part, also on a date that is cancelled or full.</summary>
+    [Id(17)]
+    public ImmutableArray<WayToJoin> Ways { get; init; } = [];
+
+    /// <summary>True for what people can join from home, false for what they can come to.</summary>
+    [Id(18)]
+    public bool? IsOnline { get; init; }
+
+    /// <summary>True if feeds of the agenda also list offerings without times.</summary>
+    [Id(19)]
+    public bool WithAnyTime { get; init; }
+
+    /// <summary>True if an empty feed file gets one item. It leaves no item out.</summary>
+    [Id(20)]
+    public bool WithPlaceholder { get; init; }
+
     /// <summary>True if no item is left out.</summary>
-    public bool IsAll => All.Equals(this with { Language = null });
+    public bool IsAll => All.Equals(this with { Language = null, WithPlaceholder = false });
 
     /// <summary>True if items can enter and leave because a centre moves.</summary>
-    public bool IsByLocation => Place is not null || !Regions.IsEmpty;
+    public bool IsByLocation => Place is not null || !Regions.IsEmpty || !Counties.IsEmpty;
 
     /// <summary>True if the period ends before anything can be in it.</summary>
     public bool HasEmptyPeriod => From >= To;

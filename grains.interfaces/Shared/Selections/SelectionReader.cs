@@ -5,6 +5,7 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections;
@@ -42,6 +43,12 @@ public sealed class SelectionReader
             Networks = Ids<NetworkId>("network"),
             Regions = Repeated("region", Longest),
             Place = One("place"),
+            Counties = Separated("county"),
+            ForWhom = Choices("forWhom", Enum.GetValues<ForWhom>()),
+            Ways = Choices("join", SelectionRules.Ways),
+            IsOnline = Flag("online"),
+            WithAnyTime = Flag("anyTime") is true,
+            WithPlaceholder = Flag("placeholder") is true,
             Topics = Topics(),
             Tags = Repeated("tag", LongestTag),
             Kinds = Known("kind", Separated("kind"), rules.Kinds),
@@ -81,6 +88,21 @@ public sealed class SelectionReader
             ? topics
             : Known("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
     }
+
+    private ImmutableArray<T> Choices<T>(string name, IReadOnlyList<T> choices) where T : struct, Enum
+    {
+        var given = Separated(name);
+        if (given.IsEmpty)
+        {
+            return [];
+        }
+
+        var known = Known(name, given, [.. choices.Select(SelectionRules.NameOf)]);
+        return [.. choices.Where(it => known.Contains(SelectionRules.NameOf(it)))];
+    }
+
+    private bool? Flag(string name) =>
+        One(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value] ? value == "true" : null;
 
     private string? Words()
     {

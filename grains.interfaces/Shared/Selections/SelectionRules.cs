@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Consultations;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
@@ -11,30 +12,38 @@ namespace NetworkBackend.Selections;
 /// <param name="Parameters">The names of the parameters.</param>
 public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 {
-    /// <summary>All parameters, in the order of the documentation.</summary>
+    /// <summary>The parameters that news and the agenda share, in the order of the documentation.</summary>
     public static ImmutableArray<string> AllParameters { get; } =
-        ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang"];
+        ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];
 
     /// <summary>Feeds of news. Only materials have a kind.</summary>
     public static SelectionRules News { get; } = new(AllParameters) { Kinds = NamesOf<MaterialKind>() };
 
-    /// <summary>The agenda.</summary>
-    public static SelectionRules Agenda { get; } = new(AllParameters)
+    /// <summary>The feeds of the agenda.</summary>
+    public static SelectionRules Agenda { get; } = new([.. AllParameters, "join", "online", "anyTime"])
     {
         Kinds = [.. NamesOf<OfferingKind>().Union(NamesOf<ActivityKind>())],
     };
 
     /// <summary>Submitted responses.</summary>
-    public static SelectionRules Responses { get; } = new("centre", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang")
+    public static SelectionRules Responses { get; } = new(
+        "centre", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang", "county", "placeholder")
     {
         Kinds = NamesOf<JointTextKind>(),
     };
 
     /// <summary>Open consultations. They are of no centre, because nobody knows yet who will sign.</summary>
-    public static SelectionRules Consultations { get; } = new("network", "topic", "kind", "q", "from", "to", "lang")
+    public static SelectionRules Consultations { get; } = new("network", "topic", "kind", "q", "from", "to", "lang", "placeholder")
     {
         Kinds = [NameOf(JointTextKind.Response), NameOf(JointTextKind.OralHearing)],
     };
+
+    /// <summary>The agenda where it has nothing but dates, as in calendars.</summary>
+    public static SelectionRules Dates { get; } = Agenda with { Parameters = Agenda.Parameters.Remove("anyTime").Remove("placeholder") };
+
+    /// <summary>The values of <c>join</c>.</summary>
+    public static ImmutableArray<WayToJoin> Ways { get; } =
+        [WayToJoin.WalkIn, WayToJoin.Call, WayToJoin.ContactFirst, WayToJoin.SignUp, WayToJoin.Referral];
 
     /// <summary>The values of <c>kind</c>.</summary>
     public ImmutableArray<string> Kinds { get; init; } = [];

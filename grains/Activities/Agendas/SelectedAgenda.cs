@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
-using NetworkBackend.Places;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 
@@ -12,12 +12,15 @@ namespace NetworkBackend.Agendas;
 /// <param name="selection">The selection.</param>
 /// <param name="now">The current time.</param>
 /// <param name="withWords">The ids of the offerings and activities with the selection's words; null if it has none.</param>
-internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection selection, DateTimeOffset now, IReadOnlySet<string>? withWords = null)
+/// <param name="inFormerRegions">The centres that its renamed regions stand for.</param>
+internal sealed class SelectedAgenda(
+    AgendaSources sources, AgendaSelection selection, DateTimeOffset now, IReadOnlySet<string>? withWords = null,
+    IEnumerable<OrganisationId>? inFormerRegions = null)
 {
     private readonly ImmutableArray<Criterion> criteria =
-        [.. Criterion.NamedBy(selection.Selection), .. Selector.InRegions(selection.Selection, sources.Houses.Values)];
+        [.. Criterion.NamedBy(selection.Selection), .. Selector.InRegions(selection.Selection, sources.Houses.Values, inFormerRegions ?? [])];
 
-    private readonly SoughtPlace? place = selection.Place is { } typed ? Whereabouts.Sought(typed) : null;
+    private readonly AccessFilter access = new(selection.Selection);
     private readonly DateOnly today = Oslo.DayOf(now);
 
     /// <summary>The offerings with dropped dates, also paused and ended ones.</summary>
@@ -38,11 +41,11 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
             found = Glimpse(found, most);
         }
 
-        var remote = activities.Where(it => !IsNear(it.OnMap)).Select(it => it.View.Id).ToHashSet();
+        var remote = activities.Where(it => !access.IsNear(it.OnMap)).Select(it => it.View.Id).ToHashSet();
         var page = PageOf(found.Where(it => after is null || Agenda.Order.Compare(it.Cursor, after) > 0), limit);
         return page with
         {
-            Items = place is null ? page.Items
+            Items = access.Area is null ? page.Items
                 : [.. page.Items.Select(it => it with { IsRemote = it.Activity is { } activity ? remote.Contains(activity.Id) : it.Place.IsOnline })],
             AnyTime = selection.WithAnyTime ? AnyTime(offerings) : [],
         };
@@ -63,6 +66,7 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
         if (selection.Selection is not { From: null, To: null })
         {
             var dated = FirstOfEach(offerings, activities).SelectMany(it => new[] { it.Offering?.Id.Value, it.Activity?.Id.Value }).ToHashSet();
+            dated.UnionWith(selection.Selection.WithAnyTime ? AnyTime(offerings).Select(it => it.Id.Value) : []);
             offerings = offerings.RemoveAll(it => !dated.Contains(it.View.Id.Value));
             activities = activities.RemoveAll(it => !dated.Contains(it.View.Id.Value));
         }
@@ -81,7 +85,8 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
         ImmutableArray<Occurrence> fetched = [.. found.Take(limit + 1)];
         return new(
             fetched[..Math.Min(limit, fetched.Length)], fetched.Length > limit ? fetched[limit - 1].Cursor : null,
-            place is null ? null : new(place.Name, place.Others, place.IsGuess), AnyTime: []);
+            access.Area is { } area ? new(area.Name, area.OnlyPlace?.Others ?? [], area.Around.Any(it => it.IsGuess)) : null,
+            AnyTime: []);
     }
 
     private IEnumerable<Occurrence> Dropped(ImmutableArray<PlacedActivity> activities)
@@ -100,7 +105,7 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
         [
             .. offerings
                 .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
-                .Where(it => (it.Place.IsOnline || IsNear(it.OnMap)) && IsSought(it.View))
+                .Where(it => access.Admits(it) && IsSought(it.View))
                 .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),
         ];
 
@@ -113,12 +118,10 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
             .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))
             .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering)))
-            .Where(it => it.Place.IsOnline || IsNear(it.OnMap)),
+            .Where(access.Admits),
     ];
 
     private bool HasWords(string id) => withWords?.Contains(id) ?? true;
-
-    private bool IsNear(Place? there) => place is null || there?.DistanceTo(place.Place) <= Whereabouts.Reach;
 
     private bool IsSought(OfferingView offering) => selection.Sought switch
     {
@@ -174,7 +177,8 @@ internal sealed class SelectedAgenda(AgendaSources sources, AgendaSelection sele
     private ImmutableArray<OfferingView> AnyTime(ImmutableArray<PlacedOffering> offerings) =>
     [
         .. offerings.Where(it => it.View.Facts.Times.Times.IsEmpty).OrderBy(it => it.OnMap is null)
-            .ThenBy(it => place is null ? 0 : it.OnMap?.DistanceTo(place.Place)).ThenBy(it => it.View.Id.Value, StringComparer.Ordinal).Select(it => it.View),
+            .ThenBy(it => access.Area?.Around.Min(place => it.OnMap?.DistanceTo(place.Place)))
+            .ThenBy(it => it.View.Id.Value, StringComparer.Ordinal).Select(it => it.View),
     ];
 
     /// <summary>An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.</summary>

@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Ids;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
@@ -13,15 +14,24 @@ internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadMo
 {
     private FileId Id => new(IdText);
 
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.Durable.State.Owner is not null;
+
     protected override bool Exists => Journal.Durable.State is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<FileView>> Store(Command command, FileDraft draft, CancellationToken cancellation)
     {
+        if (IsExternalAndStored)
+        {
+            return await StoredBefore(command.By, cancellation);
+        }
+
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
         var replaced = draft.Replaces is { } old ? await Replaced(old, cancellation) : null;
-        return await Viewed(
+        var stored = await Viewed(
             await Record(command, it => it.Store(Id, command.By, draft, mayOwn, replaced),
                 AppendExtras.None with { Personal = [FileTables.Store(Id, draft, replaced, clock.Now())] }, cancellation), cancellation);
+        var isOvertaken = stored.Refusal == FileRefusals.Exists && IsExternalAndStored;
+        return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
     }
 
     public async Task<Outcome<FileId>> Remove(Command command, CancellationToken cancellation)
@@ -48,6 +58,18 @@ internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadMo
         FROM file f WHERE f.id = {old.Value}
         """,
         row => new ReplacedFile(new(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")), cancellation)).FirstOrDefault();
+
+    /// <summary>An external id is used once, so that a nightly upload neither doubles a file nor brings it back.</summary>
+    private async Task<Outcome<FileView>> StoredBefore(Caller by, CancellationToken cancellation)
+    {
+        if (!by.MayEditFor(Journal.Durable.State.Owner!.Value))
+        {
+            return FileRefusals.NotAnEditor;
+        }
+
+        var found = await View(Journal.Durable, cancellation);
+        return found.Succeeded ? found : FileRefusals.Erased;
+    }
 
     private async Task<Outcome<FileView>> Viewed(Outcome<Versioned<StoredFile>> outcome, CancellationToken cancellation)
     {

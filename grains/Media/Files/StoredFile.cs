@@ -74,6 +74,9 @@ internal static class FileRefusals
         "Only editors and leaders of a centre can manage its files. Use a key of that centre with one of these roles.");
     public static Refusal OwnerNotACentre { get; } = new(
         RefusalKind.Invalid, "file.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
+    public static Refusal Erased { get; } = new(
+        RefusalKind.Gone, "file.erased",
+        "The file with this `externalId` was erased, or deleted because nothing used it within 29 days. Go on without it.");
     public static Refusal Exists { get; } = new(
         RefusalKind.Conflict, "file.exists", "A file with this id exists already. Leave the `Idempotency-Key` out, or use a new one for each file.");
     public static Refusal NothingToReplace { get; } = new(

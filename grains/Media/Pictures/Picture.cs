@@ -74,6 +74,8 @@ internal static class PictureRefusals
         "Only editors and leaders of a centre can manage its pictures. Use a key of that centre with one of these roles.");
     public static Refusal OwnerNotACentre { get; } = new(
         RefusalKind.Invalid, "picture.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
+    public static Refusal Erased { get; } = new(
+        RefusalKind.Gone, "picture.erased", "The picture with this `externalId` was erased, and stays erased. Go on without it.");
     public static Refusal Exists { get; } = new(
         RefusalKind.Conflict, "picture.exists", "A picture with this id exists already. Leave the `Idempotency-Key` out, or use a new one for each picture.");
 }

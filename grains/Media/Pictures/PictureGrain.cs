@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
@@ -20,11 +21,18 @@ internal sealed class PictureGrain(
 {
     private PictureId Id => new(IdText);
 
+    private bool IsExternalAndStored => DerivedId.Matches(IdText) && Journal.Durable.State.Owner is not null;
+
     protected override bool Exists => Journal.Durable.State is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<PictureView>> Store(
         Command command, OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files, CancellationToken cancellation)
     {
+        if (IsExternalAndStored)
+        {
+            return await StoredBefore(command.By, cancellation);
+        }
+
         var mayOwn = await GrainFactory.MayOwnMedia(owner, cancellation);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var file in files)
@@ -34,9 +42,11 @@ internal sealed class PictureGrain(
 
         hash.AppendData(Encoding.UTF8.GetBytes(HashOf(caption)));
         var digest = Convert.ToHexStringLower(hash.GetHashAndReset());
-        return await Viewed(
+        var stored = await Viewed(
             await Record(command, it => it.Store(command.By, owner, mayOwn, digest).Unless(PictureCaptionFields.All.Check(caption)),
                 AppendExtras.None with { Personal = StoredPictures.Store(Id, caption, files) }, cancellation), cancellation);
+        var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsExternalAndStored;
+        return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
     }
 
     public async Task<Outcome<PictureView>> Describe(Command command, PictureCaption caption, CancellationToken cancellation)
@@ -121,6 +131,18 @@ internal sealed class PictureGrain(
         }
 
         return false;
+    }
+
+    /// <summary>An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.</summary>
+    private async Task<Outcome<PictureView>> StoredBefore(Caller by, CancellationToken cancellation)
+    {
+        if (!by.MayEditFor(Journal.Durable.State.Owner!.Value))
+        {
+            return PictureRefusals.NotAnEditor;
+        }
+
+        var found = await View(Journal.Durable, cancellation);
+        return found.Succeeded ? found : PictureRefusals.Erased;
     }
 
     private async Task<Outcome<PictureView>> Viewed(Outcome<Versioned<Picture>> outcome, CancellationToken cancellation)

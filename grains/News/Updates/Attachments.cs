@@ -16,10 +16,14 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
 
     public static Attachments None { get; } = new([], []);
 
+    /// <summary>Where the update was first published. The URL can contain its title.</summary>
+    public string? OriginalUrl { get; init; }
+
     /// <summary>Reads the stored text; nothing if there is none, or if it was erased.</summary>
     public static Attachments Of(string? stored) => string.IsNullOrEmpty(stored) ? None : JournalJson.Read<Attachments>(stored);
 
     /// <summary>The text to store; null if there is nothing.</summary>
-    public static StoredText? Of(UpdateContent content) => content.Files.IsDefaultOrEmpty && content.Media.IsDefaultOrEmpty ? null
-        : WrittenText.Salted(JournalJson.Write(new Attachments(content.Files, content.Media)));
+    public static StoredText? Of(UpdateContent content) =>
+        content.Files.IsDefaultOrEmpty && content.Media.IsDefaultOrEmpty && content.OriginalUrl is null ? null
+        : WrittenText.Salted(JournalJson.Write(new Attachments(content.Files, content.Media) { OriginalUrl = content.OriginalUrl }));
 }

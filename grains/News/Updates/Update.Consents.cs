@@ -90,7 +90,7 @@ internal sealed partial record Update
         UpdateDrafted it => [it.Owner],
         CentresInvited it => it.Centres,
         ConsentGiven { Consent: ConsentState.Accepted } it when !Accepted.Contains(it.Centre) => [it.Centre],
-        UpdatePublished or PublicationScheduled => [Owner],
+        UpdatePublished or UpdateReinstated or PublicationScheduled => [Owner],
         _ => [],
     };
 

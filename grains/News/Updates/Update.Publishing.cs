@@ -17,7 +17,7 @@ internal sealed partial record Update
         (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
         (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
         _ when Readable.IsEmpty => UpdateRefusals.NoText,
-        _ => facts.Check(who.By) is { } refusal ? refusal : new UpdatePublished(FirstPublished ?? now),
+        _ => facts.Check(who.By) is { } refusal ? refusal : PublicationOf(Said, FirstPublished, now),
     };
 
     public Decision<UpdateEvent> Schedule(UpdateViewer who, Moment moment, DateTimeOffset now) => (ForOwner(who), State, TimeOf(moment, now)) switch
@@ -51,7 +51,7 @@ internal sealed partial record Update
     /// <summary>Publishes the update at its scheduled time. The permission was checked when it was scheduled; all other rules apply as of now.</summary>
     public Decision<UpdateEvent> PublishAsScheduled(UpdateContext facts, DateTimeOffset now) => PublishAt is null || PublishAt > now ? Decision.AlreadySo
         : Publish(SystemEditor, facts, now) is { Refusal: { } refusal } ? new PublicationMissed(refusal.Code)
-        : new UpdatePublished(FirstPublished ?? now, AsScheduled: true);
+        : PublicationOf(Said, FirstPublished, now) with { AsScheduled = true };
 
     public Decision<UpdateEvent> Withdraw(UpdateViewer who, string reason, string reasonHash, DateTimeOffset now) => (ForOwner(who), State) switch
     {

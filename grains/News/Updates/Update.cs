@@ -67,9 +67,9 @@ internal sealed partial record Update
     [JsonIgnore]
     public DateTimeOffset Dated => Published ?? Created;
 
-    /// <summary>True for an imported update that had been published elsewhere long before.</summary>
+    /// <summary>True for an update that had been published long before it entered its feeds.</summary>
     [JsonIgnore]
-    public bool IsLate => Created - Published > Standing.Late;
+    public bool IsLate => (Entered ?? Created) - Published > Standing.Late;
 
     /// <summary>True if a change is published without anybody publishing it: at once, or at the scheduled time.</summary>
     [JsonIgnore]
@@ -120,7 +120,7 @@ internal sealed partial record Update
             : facts.NotCentres.Contains(draft.Owner) || (facts.IsOfMember && said.Networks.IsEmpty) ? UpdateRefusals.OwnerNotACentre
             : draft.Invite.Contains(draft.Owner) || draft.InviteMembers.Contains(draft.Owner) ? UpdateRefusals.OwnerInvited
             : UpdateContentRules.Check(draft.Content, draft.RequiresBody) ?? UpdateContentFields.All.Check(draft.Content)
-                ?? CheckMembers(said) ?? facts.Check(by);
+                ?? CheckOriginalDate(said, now) ?? CheckMembers(said) ?? facts.Check(by);
         if (refusal is not null)
         {
             return refusal;
@@ -144,7 +144,7 @@ internal sealed partial record Update
         }
         else if (draft.Publish)
         {
-            events.Add(new UpdatePublished(draft.FirstPublished?.ToUniversalTime() ?? now));
+            events.Add(PublicationOf(said, draft.FirstPublished?.ToUniversalTime(), now));
         }
 
         return events.ToImmutableArray();
@@ -161,7 +161,7 @@ internal sealed partial record Update
         UpdateViewer who, UpdateChange change, ContentHashes said, UpdateContent content, UpdateContext facts, DateTimeOffset now,
         ReplacedAttachments? replaced = null)
     {
-        if ((ForOwner(who) ?? UpdateContentRules.Check(content, change.RequiresBody) ?? CheckMembers(said)
+        if ((ForOwner(who) ?? UpdateContentRules.Check(content, change.RequiresBody) ?? CheckMembers(said) ?? CheckOriginalDate(said, now)
             ?? CheckNetworks(said) ?? CheckAudience(said) ?? CheckRedacted(change, said) ?? facts.Check(who.By)) is { } refusal)
         {
             return refusal;
@@ -284,6 +284,7 @@ internal sealed partial record Update
         .. Said.Audience == before.Said.Audience ? [] : new[] { "audience" },
         .. Said.Picture == before.Said.Picture ? [] : new[] { "picture" },
         .. Said.AllFiles.SequenceEqual(before.Said.AllFiles) ? Said.Attached == before.Said.Attached ? [] : new[] { "media" } : new[] { "files" },
+        .. Said.OriginalDate == before.Said.OriginalDate ? [] : new[] { "originalDate" },
         .. Said.Material == before.Said.Material ? [] : new[] { "material" },
         .. Others.Except(before.Others).Select(it => it.IsMember ? $"members.{it.Id}" : $"centres.{it.Id}"),
         .. State == before.State ? [] : new[] { "state" },
@@ -291,8 +292,12 @@ internal sealed partial record Update
         .. Redactions.Length == before.Redactions.Length ? [] : new[] { "redactions" },
     ];
 
-    public Update With(UpdateEvent change) => change switch
+    public Update With(UpdateEvent change) => External is null ? Apply(change) : Apply(change) with { External = External.With(change) };
+
+    private Update Apply(UpdateEvent change) => change switch
     {
+        ExternalIdAssigned it => this with { External = new(it.IdHash, Invited: [.. Others.Select(other => other.Id)]) },
+        UpdateReinstated it => Reinstated(it.At),
         UpdateDrafted it =>
             this with { State = UpdateState.Draft, Owner = it.Owner, Said = it.Said, Writings = 1, Revision = 1, Created = it.At,
             FirstPublished = it.FirstPublished, Source = it.Source, Imported = it.Imported, HadFiles = !it.Said.AllFiles.IsEmpty,
@@ -312,7 +317,7 @@ internal sealed partial record Update
         UpdateNetworkRemoved it => With(it),
         TextsRedacted { OfAnswers: true } it => this with { Comments = Comments.RemoveAll(other => it.Hashes.Contains(other.Hash)) },
         TextsRedacted { OfDrafts: true } it => this with { ErasedDrafts = ErasedDrafts.AddRange(it.Hashes) },
-        UpdatePublished it => this with { State = UpdateState.Published, Published = it.Published, PublishAt = null, Missed = null },
+        UpdatePublished it => this with { State = UpdateState.Published, Published = it.Published, Entered = it.At, PublishAt = null, Missed = null },
         PublicationScheduled it => this with { PublishAt = it.PublishAt, Missed = null },
         PublicationUnscheduled => this with { PublishAt = null, Missed = null },
         PublicationMissed it => this with { PublishAt = null, Missed = it.Code },
@@ -336,7 +341,7 @@ internal sealed partial record Update
 
     public Update With(ImmutableArray<UpdateEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
 
-    private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) => isIt ? Imported! with { Said = said.Texts[0] } : Imported;
+    private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) => isIt && Imported is not null ? Imported with { Said = said.Texts[0] } : Imported;
 
     private Refusal? ForOwner(UpdateViewer who) => Hidden(who) switch
     {

@@ -15,6 +15,7 @@ internal static class UpdateContentRules
         : content.Texts.DistinctBy(it => it.Language).Count() != content.Texts.Length ? UpdateRefusals.LanguageTwice
         : content.Files.DistinctBy(it => it.Address).Count() != content.Files.Length ? UpdateRefusals.FileTwice
         : content.Media.Any(it => !IsWebAddress(it.Url)) ? UpdateRefusals.NoWebAddress
+        : content.OriginalUrl is { } original && !IsWebAddress(original) ? UpdateRefusals.OriginalUrlInvalid
         : content.Topics.Any(it => !RecoveryTopic.Keys.Contains(it)) ? UpdateRefusals.UnknownTopic
         : null;
 

@@ -22,6 +22,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     public Update Empty => Update.None;
 
     public ImmutableArray<string> Tables { get; } = [
+        ExternalUpdateQueries.Table,
         "update_row", "update_variant", "update_label", "change", "member_change", PictureUses.Table, FileUses.Table, Deadlines.Table, SearchDocument.Table];
 
     public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
@@ -54,6 +55,9 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
         TextsRedacted it => $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
         UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
+        ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
+        UpdateReinstated => $"reinstated the update {id}, as its source did",
+        UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
         UpdateMerged it => $"merged the update {id} with the update {it.Into}",
         UpdateWithdrawn => $"withdrew the update {id}",
         DraftDeleted => $"deleted the draft {id}",
@@ -86,6 +90,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         Row(happened),
         .. happened.Before.Said.Equals(happened.After.Said) ? [] : Variants(happened),
         .. UpdateLabels.Rows(happened),
+        .. ExternalUpdateQueries.Rows(happened),
         .. Change(happened),
         .. UpdateMedia.PictureRows(happened),
         .. UpdateMedia.FileRows(happened),

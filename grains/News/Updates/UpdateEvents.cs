@@ -23,6 +23,8 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(PublicationUnscheduled), "update.unscheduled")]
 [JsonDerivedType(typeof(PublicationMissed), "update.schedule_missed")]
 [JsonDerivedType(typeof(UpdateWithdrawn), "update.withdrawn")]
+[JsonDerivedType(typeof(ExternalIdAssigned), "update.external_id_assigned")]
+[JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
 [JsonDerivedType(typeof(UpdateMerged), "update.merged")]
 [JsonDerivedType(typeof(TextsRedacted), "update.redacted")]
 [JsonDerivedType(typeof(DraftDeleted), "update.draft_deleted")]
@@ -45,6 +47,9 @@ internal sealed record ContentHashes(
     Audience Audience = Audience.Public,
     PictureId? Picture = null, ImmutableArray<FileId>? Files = null, string? Attached = null, Material? Material = null)
 {
+    /// <summary>When it was first published elsewhere.</summary>
+    public DateTimeOffset? OriginalDate { get; init; }
+
     /// <summary>Its files; empty for none.</summary>
     [JsonIgnore]
     public ImmutableArray<FileId> AllFiles => Files is { IsDefault: false } files ? files : [];
@@ -60,6 +65,7 @@ internal sealed record ContentHashes(
     public bool SaysTheSame(ContentHashes other) => Texts.SequenceEqual(other.Texts) && Picture == other.Picture && Attached == other.Attached;
 
     public bool Equals(ContentHashes? other) => other is not null && SaysTheSame(other) && Audience == other.Audience && Material == other.Material
+        && OriginalDate == other.OriginalDate
         && Files.HasValue == other.Files.HasValue && AllFiles.SequenceEqual(other.AllFiles)
         && Topics.SequenceEqual(other.Topics) && Tags.SequenceEqual(other.Tags) && Networks.SequenceEqual(other.Networks);
 
@@ -123,7 +129,8 @@ internal sealed record AnswersRead(OrganisationId Centre) : UpdateEvent;
 
 /// <param name="Published">The first publication time.</param>
 /// <param name="AsScheduled">True if it was published automatically.</param>
-internal sealed record UpdatePublished(DateTimeOffset Published, bool AsScheduled = false) : UpdateEvent;
+/// <param name="At">The time of the event, if the update has an original date.</param>
+internal sealed record UpdatePublished(DateTimeOffset Published, bool AsScheduled = false, DateTimeOffset? At = null) : UpdateEvent;
 
 /// <summary>The publication was scheduled.</summary>
 internal sealed record PublicationScheduled(DateTimeOffset PublishAt) : UpdateEvent;
@@ -153,7 +160,8 @@ internal sealed record TextsRedacted(
 internal sealed record ReplacedAttachments(ImmutableArray<string> Attached, ImmutableArray<FileId> Files, string ReasonHash);
 
 /// <summary>The update was withdrawn. The reason is personal text, so the event holds only its hash.</summary>
-internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At) : UpdateEvent;
+/// <remarks>With <c>AtSource</c>, the program that mirrors it did so, and can undo it.</remarks>
+internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null) : UpdateEvent;
 
 /// <summary>An imported update was merged into one with the same content, and only points to that from now on.</summary>
 internal sealed record UpdateMerged(UpdateId Into, DateTimeOffset At) : UpdateEvent;

@@ -56,7 +56,7 @@ internal sealed partial class UpdateGrain
     }
 
     private async Task<Outcome<UpdateView>> Create(
-        Command command, UpdateDraft draft, Provenance? source, CancellationToken cancellation)
+        Command command, UpdateDraft draft, Provenance? source, CancellationToken cancellation, StoredText? externalId = null)
     {
         var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
         draft = draft with { Content = draft.Content with { Files = files } };
@@ -70,8 +70,8 @@ internal sealed partial class UpdateGrain
         var alt = await AltTextChange.Find(GrainFactory, command.By, draft.Content.Picture, draft.PictureAlt, cancellation);
         var outcome = await UnlessClosed(
             command, [draft.Owner, .. draft.Invite],
-            (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source), Clock.Now()),
-            AppendExtras.None with { Texts = stored, BeginsStream = true }, cancellation);
+            (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source).Then(_ => Update.Identify(externalId?.Hash)), Clock.Now()),
+            AppendExtras.None with { Texts = externalId is null ? stored : stored.Add(externalId), BeginsStream = true }, cancellation);
         await alt.Announce(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
         {
@@ -114,6 +114,8 @@ internal sealed partial class UpdateGrain
             Audience = own.Audience == Audience.Public ? original.Audience : own.Audience,
             Picture = own.Picture ?? picture,
             Media = own.Media.IsEmpty ? original.Media : own.Media,
+            OriginalUrl = own.OriginalUrl,
+            OriginalDate = own.OriginalDate,
             Material = own.Material ?? original.Material,
         };
         return draft with { Content = content, Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files };

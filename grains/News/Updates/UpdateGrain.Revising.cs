@@ -32,7 +32,8 @@ internal sealed partial class UpdateGrain
     }
 
     /// <returns>The outcome, and true if the files changed meanwhile, so that nothing was decided.</returns>
-    private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryRevise(Command command, UpdateChange change, CancellationToken cancellation)
+    private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryRevise(
+        Command command, UpdateChange change, CancellationToken cancellation, bool isMirrored = false)
     {
         var before = Journal.Durable.State;
         var files = change.Files is { } ids ? await lookup.Files(before.Owner, ids, cancellation) : (ImmutableArray<AttachedFile>?)null;
@@ -51,19 +52,21 @@ internal sealed partial class UpdateGrain
         {
             Files = files ?? now.Files,
             Media = change.Media ?? now.Media,
+            OriginalUrl = change.OriginalUrl is "" ? null : change.OriginalUrl ?? now.OriginalUrl,
             Material = change.MaterialFrom(now.Material),
         };
         var (said, stored) = UpdateTexts.Of(content);
-        var attached = content.Files.SequenceEqual(now.Files) && content.Media.SequenceEqual(now.Media) ? null : said;
+        var attached = content.Files.SequenceEqual(now.Files) && content.Media.SequenceEqual(now.Media) && content.OriginalUrl == now.OriginalUrl
+            ? null : said;
         var (replaced, writings) = change is { ErasesOldFiles: true, ErasesEarlier: false }
             ? await history.ReplacedBy(attached ?? before.Said, cancellation) : (null, 0);
         var reason = WrittenText.Of("", Replaced);
-        AppendExtras extras = replaced is null ? AppendExtras.None with { Texts = stored }
+        AppendExtras extras = replaced is null ? AppendExtras.None with { Texts = stored, RememberNothing = isMirrored }
             : new([.. stored, reason], [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]);
 
         var isOld = false;
         var invited = change.Invite ?? [];
-        var closed = await GrainFactory.ClosedAmong(change.Then is null ? invited : invited.Add(before.Owner), command.By, cancellation);
+        var closed = await GrainFactory.ClosedAmong(change.Then is null && !isMirrored ? invited : invited.Add(before.Owner), command.By, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, content.Picture, change.PictureAlt, cancellation);
         var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, stored, revision: null, cancellation)
             : await Record(command, Decide, extras, cancellation);
@@ -71,6 +74,20 @@ internal sealed partial class UpdateGrain
         return (outcome, isOld && !outcome.Succeeded);
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer who)
+        {
+            if (!isMirrored)
+            {
+                return DecideChange(update, who);
+            }
+
+            // The change was worked out from the earlier state, and staff may have taken the update over since.
+            isOld = update.IsLocked || update.Writings != before.Writings;
+            return isOld
+                ? UpdateRefusals.WrittenMeanwhile
+                : update.Mirror(who, it => DecideChange(it, who), Clock.Now()).UnlessClosed(closed, update.Joining);
+        }
+
+        Decision<UpdateEvent> DecideChange(Update update, UpdateViewer who)
         {
             isOld = (attached is not null && update.Said.Attached != before.Said.Attached) || (replaced is not null && update.Writings != writings);
             var erased = replaced is null ? null : replaced with { ReasonHash = reason.Hash };

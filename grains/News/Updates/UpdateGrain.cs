@@ -113,8 +113,9 @@ internal sealed partial class UpdateGrain(
             var (said, pictures, attached, writings) = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
             var before = Journal.Durable.State;
 
-            // The URL of an imported update can contain its title.
-            var link = before.Said.Texts.All(it => before.IsRedacted(it.Hash) || said.Contains(it)) ? before.Imported?.LinkHash : null;
+            // The URL of an imported update can contain its title, and so can the id of an external one.
+            var link = before.Said.Texts.All(it => before.IsRedacted(it.Hash) || said.Contains(it))
+                ? before.Imported?.LinkHash ?? before.External?.IdHash : null;
             AppendExtras extras = new(
                 [reason],
                 [

@@ -21,7 +21,7 @@ internal static class UpdateLabels
 
     /// <summary>True for the kinds of labels that selections ask for.</summary>
     public static bool IsSelectable(string kind) =>
-        kind is Criterion.Centre or Criterion.Member or Criterion.Network or Criterion.Topic or Criterion.Tag or Joint or "material";
+        kind is Criterion.Centre or Criterion.Member or Criterion.Network or Criterion.Topic or Criterion.Tag or Criterion.ForWhom or Joint or "material";
 
     /// <summary>A criterion in terms of these labels: the kind of an update is that of its material.</summary>
     public static Criterion For(Criterion criterion) => criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
@@ -89,7 +89,7 @@ internal static class UpdateLabels
     [
         ("material", AnyMaterial),
         ("material", material.Kind.Word()),
-        .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it => ("for", it.Word())),
+        .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it => (Criterion.ForWhom, it.Word())),
         .. of.Readable.Select(it => ("language", it.Language)),
     ];
 }

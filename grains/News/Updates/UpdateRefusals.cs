@@ -17,6 +17,12 @@ internal static class UpdateRefusals
     public static Refusal NoSuchText { get; } = new(
         RefusalKind.NotFound, "update.no_such_text",
         "The revision has no text in these `languages`. Read the revision to see its languages, or leave `languages` out for all of them.");
+    public static Refusal OriginalUrlInvalid { get; } = new(
+        RefusalKind.Invalid, "update.original_url", "Give `originalUrl` as a whole address that begins with https:// or http://.");
+    public static Refusal OriginalDateInvalid { get; } = new(
+        RefusalKind.Invalid, "update.original_date", "Give an `originalDate` between 1990 and now, or leave it out.");
+    public static Refusal OriginalDateFixed { get; } = new(
+        RefusalKind.Conflict, "update.original_date_fixed", "The date of a published update cannot change. Leave `originalDate` out.");
     public static Refusal Withdrawn { get; } = new(RefusalKind.Gone, "update.withdrawn", "The update was withdrawn. Remove it wherever you show it.");
     public static Refusal Deleted { get; } = new(
         RefusalKind.Gone, "update.deleted", "The draft was deleted. The owner's staff can restore it at the desk for 30 days. `DELETE` erases it at once.");

@@ -11,6 +11,7 @@ namespace NetworkBackend.Updates;
 internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 {
     private const string Withdrawn = "withdrawn";
+    private const string WithdrawnAtSource = "withdrawn-at-source";
     private const string Deleted = "deleted";
     private const string Unscheduled = "unscheduled";
     private const string ConsentEnded = "consent-ended";
@@ -30,7 +31,8 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         return
         [
             .. Removal.Lost(RemovedByNetwork, after.RemovedFrom, before.RemovedFrom),
-            .. Removal.When(Withdrawn, before.State == UpdateState.Withdrawn, after.State == UpdateState.Withdrawn),
+            .. Removal.When(Withdrawn, before.IsWithdrawnForGood, after.IsWithdrawnForGood),
+            .. Removal.When(WithdrawnAtSource, before.IsWithdrawnAtSource, after.IsWithdrawnAtSource),
             .. Removal.When(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
             .. Removal.OfList(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
             .. Removal.Lost(ConsentEnded, before.Others.Parties, after.Others.Parties),
@@ -42,8 +44,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
     public Decision<UpdateEvent> Repeat(Update state, Removal removal, RemovalContext context) => removal.Kind switch
     {
-        _ when state.State == UpdateState.Withdrawn => Decision.AlreadySo,
+        _ when state.IsWithdrawnForGood => Decision.AlreadySo,
         Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
+        WithdrawnAtSource => state.WithdrawAtSource(state.SystemEditor, RemovalContext.Reason.Hash, context.Now),
         Deleted => state.Delete(state.SystemEditor, context.Now),
         Unscheduled => state.Unschedule(state.SystemEditor),
         InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(new(removal.Subject)),

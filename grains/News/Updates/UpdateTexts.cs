@@ -16,7 +16,10 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         var attached = Attachments.Of(content);
         return (
             new(content.Texts.Hashes(), [.. content.Topics.Distinct()], [.. content.Tags.Distinct()], [.. content.Networks.Distinct()], content.Audience,
-                content.Picture, content.Files.IsEmpty ? null : [.. content.Files.Select(it => it.Id)], attached?.Hash, content.Material),
+                content.Picture, content.Files.IsEmpty ? null : [.. content.Files.Select(it => it.Id)], attached?.Hash, content.Material)
+            {
+                OriginalDate = content.OriginalDate,
+            },
             [.. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)), .. attached is null ? [] : new[] { attached }]);
     }
 
@@ -33,7 +36,10 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         change.HasNoPicture ? null : change.Picture ?? said.Picture,
         attached is null ? said.Files : attached.Files,
         attached is null ? said.Attached : attached.Attached,
-        change.MaterialFrom(said.Material));
+        change.MaterialFrom(said.Material))
+    {
+        OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? said.OriginalDate,
+    };
 
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
     public static ImmutableArray<TextChange> Changes(UpdateContent before, UpdateContent after)
@@ -58,11 +64,13 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     public async Task<UpdateContent> Content(string stream, ContentHashes said, CancellationToken cancellation)
     {
         var texts = await Read(stream, said, cancellation);
-        var (files, media) = Attachments.Of(said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null);
+        var attachments = Attachments.Of(said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null);
         return new(said.Texts.In(texts), said.Topics, said.Tags, said.Networks, said.Audience, said.Picture)
         {
-            Files = files,
-            Media = media,
+            Files = attachments.Files,
+            Media = attachments.Media,
+            OriginalUrl = attachments.OriginalUrl,
+            OriginalDate = said.OriginalDate,
             Material = said.Material,
         };
     }

@@ -169,7 +169,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public Centre Empty => Centre.None;
 
-    public ImmutableArray<string> Tables { get; } = ["organisation", "centre_row", "change", PictureUses.Table, SearchDocument.Table];
+    public ImmutableArray<string> Tables { get; } = ["organisation", "centre_row", FormerRegions.Table, "change", PictureUses.Table, SearchDocument.Table];
 
     public ImmutableArray<string> Writing { get; } = ["centre.created", "centre.changed"];
 
@@ -219,6 +219,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
         .. it.Change is CentreRedacted ? ImmutableArray<Statement>.Empty
             : [PublicChanges.Of(it.Change is CentreCreated ? "centre.created" : "centre.changed", "centre", it.Id, it.Version, it.At)],
         .. PictureUses.Rows(Name, it.Id, PictureOf(it.Before), PictureOf(it.After)),
+        .. FormerRegions.Rows(it.Id, it.Before.Profile?.Region, it.After.Profile.Region),
         .. SearchDocument.Rows($"centre/o:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];
 

@@ -141,6 +141,9 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             where.Of($"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"), View, cancellation);
     }
 
+    public async Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation) =>
+        [.. (await FormerRegions.Read(readModel, cancellation)).Select(it => it.Region).Distinct()];
+
     public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation) => (await readModel.Query(
         $"""
         SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')

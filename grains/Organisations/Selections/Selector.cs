@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Centres;
+using NetworkBackend.Members;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
 using NetworkBackend.Shared.Journals;
@@ -25,20 +26,33 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
             row => new House(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
             cancellation);
         var houses = (await copy.Current(cancellation)).Houses.Values.AddRange(closed);
-        return [.. InRegions(selection, houses), .. Near(selection, houses)];
+        return [.. InRegions(selection, houses, await InFormerRegions(selection, cancellation)), .. InAreas(selection, houses)];
+    }
+
+    /// <summary>The centres that were in those regions of a selection which have been renamed or merged since.</summary>
+    public async Task<ImmutableArray<OrganisationId>> InFormerRegions(Selection selection, CancellationToken cancellation)
+    {
+        var former = selection.Regions.IsEmpty ? [] : await FormerRegions.Read(readModel, cancellation);
+        return [.. former.Where(it => HasRegion(selection, it.Region)).Select(it => it.Centre)];
     }
 
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
-    public static IEnumerable<Criterion> InRegions(Selection selection, IEnumerable<House> houses) => selection.Regions.IsEmpty
-        ? []
-        : [Of(houses.Where(house => selection.Regions.Any(it => Selection.IsSameRegion(house.Profile.Region, it))))];
+    public static IEnumerable<Criterion> InRegions(Selection selection, IEnumerable<House> houses, IEnumerable<OrganisationId> former) =>
+        selection.Regions.IsEmpty ? [] : [Of(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
 
-    private static IEnumerable<Criterion> Near(Selection selection, IEnumerable<House> houses)
+    private static bool HasRegion(Selection selection, string? region) => selection.Regions.Any(it => Selection.IsSameRegion(region, it));
+
+    private static IEnumerable<Criterion> InAreas(Selection selection, IEnumerable<House> houses)
     {
         if (selection.Place is { } typed)
         {
-            var place = Whereabouts.Sought(typed)?.Place;
-            yield return Of(houses.Where(it => place is not null && it.Place?.DistanceTo(place) <= Whereabouts.Reach));
+            var area = SelectedArea.Of(typed);
+            yield return Of(houses.Where(it => area is not null && area.Contains(it.Place)));
+        }
+
+        if (SelectedArea.OfCounties(selection.Counties) is { } counties)
+        {
+            yield return Of(houses.Where(it => counties.Contains(it.Place)));
         }
     }
 

@@ -16,6 +16,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     public const string Member = "member";
     public const string Topic = "topic";
     public const string Tag = "tag";
+    public const string ForWhom = "for";
 
     /// <summary>The label with the kind of an item.</summary>
     public const string OfKind = "kind";
@@ -34,6 +35,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
         new(Centre, [.. selection.Centres.Select(it => it.Value)]),
         new(Member, [.. selection.Members.Select(it => it.Value)]),
         new(OfKind, selection.Kinds),
+        new(ForWhom, [.. selection.ForWhom.Select(it => it.Word())]),
         new(Topic, selection.Topics),
     }.Where(it => !it.Values.IsEmpty);
 
@@ -45,6 +47,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     {
         Centre => Values.Contains(offering.Owner.Value),
         Topic => offering.Facts.Topics.Any(Values.Contains),
+        ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())),
         Tag => HasAny(offering.Facts.Tags),
         OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
         _ => false,

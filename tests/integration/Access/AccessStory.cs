@@ -167,6 +167,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
         (await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew)).IsStatus(201);
         (await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })).IsStatus(200);
+        var post = new { publish = false, texts = new[] { new { language = "nb", title = "Utkastet fra nettstedet", body = "" } } };
+        (await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post)).IsStatus(201);
+        (await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post)).IsStatus(201);
         names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
         using var editor = await Visitor.For(gateway, home);
         await editor.Open($"/desk/{home}/saker/{names["deleted"]}/fjern");

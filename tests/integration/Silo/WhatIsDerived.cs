@@ -8,6 +8,7 @@ using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
@@ -69,6 +70,7 @@ public sealed class WhatIsDerived
             CancellationToken.None)).Succeeded);
         Assert.True(
             (await silo.Grains.Page(new("om")).Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)).Succeeded);
+        await MirrorAndRenameARegion(silo.Grains);
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
         var before = await Rows(silo);
 
@@ -105,6 +107,19 @@ public sealed class WhatIsDerived
         }
 
         return [.. answers];
+    }
+
+    private static async Task MirrorAndRenameARegion(IGrainFactory grains)
+    {
+        UpdateDraft draft = new(new("kbt"), new([new("nb", "Speilet", "Tekst.")], [], [], []), Invite: [], Publish: true);
+        ExternalPost post = new("17", draft, UpdateChangeKind.Correction, ErasesEarlier: false);
+        Assert.True((await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default)).Succeeded);
+
+        var profile = (await grains.CentreQueries.Shown(draft.Owner, default))!.Profile;
+        foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })
+        {
+            Assert.True((await grains.Centre(draft.Owner).Put(new(Caller.System, region, ""), profile with { Region = region }, default)).Succeeded);
+        }
     }
 
     /// <summary>Every row of every table of the read model, as text in a fixed order.</summary>

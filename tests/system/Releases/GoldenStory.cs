@@ -39,6 +39,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Files();
         await OpenDoors();
         await DeletedDraft();
+        await MirroredPost();
         await ErasedTexts();
         await Offerings();
         await Recommendations();

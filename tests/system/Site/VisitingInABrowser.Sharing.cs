@@ -61,7 +61,7 @@ public partial class VisitingInABrowser
         await SiteInABrowser.Follow(page.Locator("#valg").GetByRole(AriaRole.Link, new() { Name = list }));
         foreach (var box in boxes)
         {
-            await page.GetByLabel(box, new() { Exact = true }).CheckAsync();
+            await page.GetByLabel(box, new() { Exact = true }).First.CheckAsync();
         }
     }
 
@@ -70,7 +70,8 @@ public partial class VisitingInABrowser
     {
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Lag adressen" }));
         var address = $"{site.Address}/feeds/{feed}";
-        Assert.Equal(address, await page.Locator("#wordpress").InputValueAsync());
+        Assert.Equal(address, await page.Locator("#reader").InputValueAsync());
+        Assert.Contains("placeholder=true", await page.Locator("#wordpress").InputValueAsync(), StringComparison.Ordinal);
         var titles = await page.Locator(".preview a").AllTextContentsAsync();
         Assert.NotEmpty(titles);
 

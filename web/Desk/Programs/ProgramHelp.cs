@@ -22,6 +22,15 @@ internal static class ProgramHelp
                     "Hvem som deltar, er helseopplysninger. La bare programmer som trenger det, se deltakerne.",
                     "Kven som deltek, er helseopplysningar. Lat berre program som treng det, sjå deltakarane.",
                     "Taking part is health information. Let only programs that need it see the participants."]),
+            new(words["Rette en sak fra nettstedet deres", "Rette ei sak frå nettstaden dykkar", "Correct an update from your website"],
+                words[
+                    "Rett den helst på nettstedet deres. Endrer du den her, følger den ikke lenger rettinger der.",
+                    "Rett henne helst på nettstaden dykkar. Endrar du henne her, følgjer ho ikkje lenger rettingar der.",
+                    "Preferably correct it on your website. If you change it here, it no longer follows corrections there."],
+                words[
+                    "Det du trekker tilbake eller sletter her, kommer ikke igjen. Husk å fjerne det fra nettstedet deres også.",
+                    "Det du trekkjer tilbake eller slettar her, kjem ikkje att. Hugs å fjerne det frå nettstaden dykkar òg.",
+                    "What you withdraw or erase here does not come back. Remember to remove it from your website too."]),
             new(words["Bytte eller sperre en nøkkel", "Byte eller sperre ein nøkkel", "Replace or revoke a key"],
                 words[
                     $"Velg **{words.Change}** ved programmet. {words.RotatingMeans}",

@@ -62,6 +62,7 @@ internal static class UpdateForm
             .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced },
                 (it, request) => it with { Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public })
             .Add(isOut ? null : Field.DateTime(words.PublishLater, "nar", saved?.PublishAt))
+            .Original(saved, words)
             .Folded(words.IsMaterial)
             .Materials(content, typed);
 

@@ -63,6 +63,16 @@ internal sealed class UpdateMessages : IDeskMessages
             "Tidspunktet er allerede over.",
             "Tidspunktet er alt over.",
             "That time has already passed."),
+        new(
+            "update.original_url",
+            "Skriv hele lenken til originalen. Den begynner med https://.",
+            "Skriv heile lenka til originalen. Ho byrjar med https://.",
+            "Enter the full link to the original. It starts with https://."),
+        new(
+            "update.original_date",
+            "Den opprinnelige datoen må være mellom 1990 og i dag.",
+            "Den opphavlege datoen må vere mellom 1990 og i dag.",
+            "The original date must be between 1990 and today."),
         new("update.withdrawn", "Saken er trukket tilbake.", "Saka er trekt tilbake.", "The update is withdrawn."),
         new(
             "update.text_redacted",

@@ -24,7 +24,7 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
             return problem;
         }
 
-        return Write(await Read(request, at, cancellation));
+        return Write(FeedNotices.AddTo(await Read(request, at, cancellation), at));
     }
 
     /// <summary>An archive of a feed of news, a redirect to it, or a problem.</summary>

@@ -119,7 +119,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
             Topics: entry.Topics,
             Tags: entry.Tags,
             IsImported: entry.IsImported,
-            Via: body.Via,
+            Via: body.Attached.OriginalUrl ?? body.Via,
             Stands: entry.Stands,
             Picture: entry.Picture,
             Returned: body.HasReturned ? body.Joined : null)

@@ -25,6 +25,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await People();
         await News();
         await Feeds();
+        await Mirroring();
         await Sources();
         await Webhooks();
         await Offerings();

@@ -40,6 +40,7 @@ internal sealed partial class MarkedStory
         return async () =>
         {
             (update, recommendations) = (Grains.Update(id), Grains.Recommendations(id));
+            await Done(update.Revise(By(), Saying(clean) with { OriginalUrl = "" }, default));
             await Done(update.Revise(By(), Saying(clean) with { HasNoPicture = true, Files = [], Media = [], ErasesEarlier = true }, default));
             await Done(update.RedactComments(By(), Kbt, default));
             await Done(recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default));

@@ -13,19 +13,26 @@ internal sealed record WrittenItem(string List, string Id, DateOnly Day)
     /// <summary>Each value, with the step of the story since which the item has had it.</summary>
     public Dictionary<(string Parameter, string Value), int> Values { get; } = [];
 
+    /// <summary>An offering without times has the last day, because it is listed after all dates.</summary>
+    public bool IsAnyTime => Day == DateOnly.MaxValue;
+
     /// <summary>The plain filter: the step at which it entered a selection; null if it is not in it.</summary>
     public int? Entered(ILookup<string, string> selection)
     {
         var first = Values.Values.Min();
         var steps = selection.Select(part => part.Key switch
         {
-            "lang" => first,
+            "lang" or "anyTime" or "placeholder" => first,
+            "from" or "to" when IsAnyTime => first,
+            "place" => part.Single().Split(',').Min(it => Since("place", it) ?? Since("county", it)),
             "from" => Day >= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
             "to" => Day <= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
-            _ => part.Min(it => Values.TryGetValue((part.Key, it.ToLowerInvariant()), out var step) ? step : (int?)null),
+            _ => part.Min(it => Since(part.Key, it)),
         }).Append(first).ToArray();
-        return steps.Contains(null) ? null : steps.Max();
+        return steps.Contains(null) || (IsAnyTime && !selection.Contains("anyTime")) ? null : steps.Max();
     }
+
+    private int? Since(string parameter, string value) => Values.TryGetValue((parameter, value.ToLowerInvariant()), out var step) ? step : null;
 }
 
 /// <summary>Writes random news, offerings, activities and responses through the API, and notes those that are public.</summary>
@@ -34,9 +41,16 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
     public static readonly Dictionary<string, string[]> Choices = new()
     {
         ["centre"] = ["mjosa", "glomma", "nidelva", "vagen"],
+        ["member"] = ["foreningen"],
         ["network"] = ["nord", "sor"],
         ["region"] = ["Innlandet", "Trøndelag", "Vestland"],
-        ["place"] = ["Hamar", "Trondheim", "Bergen", "Alta"],
+        ["place"] = ["Hamar", "Trondheim", "Bergen", "Alta", "Trøndelag", "Hamar,Bergen"],
+        ["county"] = ["Innlandet", "Trøndelag", "Vestland", "Troms"],
+        ["forWhom"] = ["relatives", "young-people", "staff"],
+        ["join"] = ["walk-in", "contact-first", "sign-up"],
+        ["online"] = ["true", "false"],
+        ["anyTime"] = ["true"],
+        ["placeholder"] = ["true"],
         ["topic"] = ["hope", "meaning", "identity"],
         ["tag"] = ["rus", "Pårørende", "psykisk helse", "mat, drikke & prat"],
         ["q"] = ["vaffel", "sykkel", "gitar"],
@@ -68,6 +82,8 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
             (await gateway.Operator.Put($"/v1/centres/{id}", new { kind = "local", name = id, place, region }, ("If-None-Match", "*"))).IsStatus(201);
         }
 
+        var member = new { kind = "ngo", name = "Foreningen" };
+        (await gateway.Operator.Put("/v1/members/foreningen", member, ("If-None-Match", "*"))).IsStatus(201);
         foreach (var id in Choices["network"])
         {
             (await gateway.Operator.Put($"/v1/networks/{id}", new { kind = "regional", name = id }, ("If-None-Match", "*"))).IsStatus(201);
@@ -80,19 +96,22 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         var (owner, word, topics, tags) = (One(Choices["centre"]), One(Choices["q"]), Some("topic"), Some("tag"));
         var (other, kind) = (One([.. Choices["centre"].Except([owner])]), One("report", "film", ""));
         var networks = number == 0 ? Choices["network"] : Some("network");
+        var forWhom = Some("forWhom");
         var id = await Post("/v1/updates", new
         {
-            owner, topics, networks, tags = Shouted(tags), texts = Texts(word), inviteCentres = new[] { other },
-            audience = number == 0 ? "members" : "public", publish = number != 1, material = kind == "" ? null : new { kind },
+            owner, topics, networks, tags = Shouted(tags), texts = Texts(word), inviteCentres = new[] { other }, inviteMembers = Choices["member"],
+            audience = number == 0 ? "members" : "public", publish = number != 1, material = kind == "" ? null : new { kind, forWhom },
         });
         WrittenItem item = new("news", id, Today);
         Note(item, owner, [("q", [word]), ("topic", topics), ("tag", tags), ("network", networks), ("kind", [kind]), ("place", [centres[owner].Near])]);
+        Note(item, owner, kind == "" ? [] : [("forWhom", forWhom is [] ? Choices["forWhom"] : forWhom)]);
         Items.AddRange(number < 2 ? [] : [item]);
         return (number < 2 ? -1 : number % 5) switch
         {
             0 or 2 => () => Accept(item, other),
             1 => () => Retag(item, owner),
             3 => () => Withdraw(item),
+            4 => () => AcceptAsMember(item, owner),
             _ => () => Task.CompletedTask,
         };
     }
@@ -102,13 +121,17 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         var (owner, word, topics, tags, kind) = (One(Choices["centre"]), One(Choices["q"]), Some("topic"), Some("tag"), One("drop-in", "course"));
         var (town, near) = Venue();
         var weekday = day.DayOfWeek.ToString()[..3].ToLowerInvariant();
+        var forWhom = Some("forWhom");
+        DateOnly? date = day == DateOnly.MaxValue ? null : day;
+        var access = town is null || date is null ? "contact-first" : One("walk-in", "contact-first");
         var id = await Post("/v1/offerings", new
         {
-            owner, kind, town, topics, tags = Shouted(tags), texts = Texts(word), access = "walk-in", publish = isPublic, from = day, until = day,
-            times = new[] { new { days = new[] { weekday }, starts = "12:00", ends = "13:00" } },
+            owner, kind, town, topics, tags = Shouted(tags), texts = Texts(word), access, forWhom, publish = isPublic, from = date, until = date,
+            times = date is null ? [] : new[] { new { days = new[] { weekday }, starts = "12:00", ends = "13:00" } },
         });
         WrittenItem item = new("activities", id, day);
         Note(item, owner, [("q", [word]), ("topic", topics), ("tag", tags), ("kind", [kind]), ("place", near)]);
+        Note(item, owner, [("forWhom", forWhom), ("join", [access]), .. Whereabouts(town)]);
         Items.AddRange(isPublic ? [item] : []);
     }
 
@@ -130,6 +153,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
 
         WrittenItem item = new("activities", id, day);
         Note(item, owner, [("q", [title]), ("topic", topics), ("tag", tags), ("kind", [kind]), ("network", [network]), ("place", near)]);
+        Note(item, owner, [("join", ["sign-up"]), .. Whereabouts(place)]);
         Items.AddRange(listed && isConfirmed ? [item] : []);
     }
 
@@ -165,6 +189,13 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         Note(item, centre, [("joint", ["yes"]), ("place", [centres[centre].Near])]);
     }
 
+    private async Task AcceptAsMember(WrittenItem item, string owner)
+    {
+        Tick();
+        (await gateway.Operator.Post($"/v1/updates/{item.Id}/consents/foreningen", new { answer = "accept" })).IsStatus(200);
+        Note(item, owner, [("member", Choices["member"])]);
+    }
+
     private async Task Retag(WrittenItem item, string owner)
     {
         Tick();
@@ -182,6 +213,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
 
     private void Note(WrittenItem item, string centre, (string Parameter, string[] Values)[] parts)
     {
+        parts = item.List == "activities" ? parts : [.. parts, ("county", [centres[centre].Region])];
         foreach (var (parameter, values) in parts.Append(("centre", [centre])).Append(("region", [centres[centre].Region])))
         {
             Array.ForEach(values, it => item.Values.TryAdd((parameter, it.ToLowerInvariant()), step));
@@ -190,7 +222,11 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
 
     /// <summary>Any centre's town, or online, which is near everywhere.</summary>
     private (string? Town, string[] Near) Venue() =>
-        centres.TryGetValue(One([.. centres.Keys, "online"]), out var there) ? (there.Town, [there.Near]) : (null, Choices["place"]);
+        centres.TryGetValue(One([.. centres.Keys, "online"]), out var there) ? (there.Town, [there.Near]) : (null, Choices["place"][..4]);
+
+    /// <summary>The regions of these centres are their counties.</summary>
+    private static (string, string[])[] Whereabouts(string? town) =>
+        [("online", [$"{town is null}"]), ("county", [.. centres.Values.Where(it => it.Town == town).Select(it => it.Region)])];
 
     private async Task<string> Post(string path, object body)
     {

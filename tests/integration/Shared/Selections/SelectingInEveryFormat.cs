@@ -19,7 +19,7 @@ public sealed partial class SelectingInEveryFormat
 {
     private static readonly DateOnly firstDay = new(2027, 2, 1);
     private static readonly string[] formats = ["rss", "atom", "json", "html"];
-    private static readonly string[] separated = ["centre", "network", "topic", "kind"];
+    private static readonly string[] separated = ["county", "forWhom", "join", "centre", "network", "topic", "kind"];
 
     private readonly Random random = new(Trials.Seed);
     private readonly SetClock clock = new(new(firstDay, new(9, 0), TimeSpan.Zero));
@@ -109,6 +109,7 @@ public sealed partial class SelectingInEveryFormat
         for (var i = 0; i < Trials.Size(6, 25, 60); i++)
         {
             await content.Offering(content.Today.AddDays(random.Next(1, 5)), isPublic: i > 0);
+            await content.Offering(DateOnly.MaxValue, isPublic: i % 2 == 0);
             await content.Activity(content.Today.AddDays(random.Next(1, 5)), listed: i != 0, isConfirmed: i != 1);
         }
     }
@@ -117,7 +118,7 @@ public sealed partial class SelectingInEveryFormat
     private async Task Compare(PublicList list, string[] kinds, DateOnly since)
     {
         var names = list.Rules.Parameters;
-        var mixed = Enumerable.Range(0, Trials.Size(4, 60, 300)).Select(_ => names.Where(_ => random.Next(4) == 0).ToArray());
+        var mixed = Enumerable.Range(0, Trials.Size(4, 60, 300)).Select(_ => names.Where(_ => random.Next(6) == 0).ToArray());
         foreach (var parameters in names.Select(it => new[] { it }).Prepend([]).Concat(mixed))
         {
             (string Name, string Value)[] chosen = [.. parameters.SelectMany(name => ValuesOf(name, kinds, since).Select(it => (name, it)))];
@@ -136,15 +137,16 @@ public sealed partial class SelectingInEveryFormat
     private async Task CompareFormats(PublicList list, string query, string[] expected)
     {
         // The Atom document of a whole feed has archives instead of pages.
-        var isWhole = list.Feed is not null && SelectionReader.Split(query).All(it => it.Key == "lang");
+        var isWhole = list.Feed is not null && SelectionReader.Split(query).All(it => it.Key is "lang" or "placeholder");
+        var isOnlyForFeeds = list == PublicList.Agenda && SelectionReader.Split(query).Any(it => it.Key is "anyTime" or "placeholder");
         var json = list.Feed is null ? $"/v1/{list.Name.Replace("activities", "agenda", StringComparison.Ordinal)}" : $"/v1/feeds/{list.Name}";
-        foreach (var path in formats.Where(it => !isWhole || it != "atom").Select(it => $"/feeds/{list.Name}.{it}").Append(json))
+        foreach (var path in formats.Where(it => !isWhole || it != "atom").Select(it => $"/feeds/{list.Name}.{it}").Concat(isOnlyForFeeds ? [] : [json]))
         {
             Same(expected, await Read($"{path}?{query}limit={Trials.Size(6, 9, 9)}"), $"{path}?{query}");
         }
 
         Same(expected.Take(ShareChoice.Shown), await Read($"/del?{query}list={list.Name}"), $"/del?{query}");
-        if (list == PublicList.Agenda)
+        if (list == PublicList.Agenda && !isOnlyForFeeds)
         {
             Same(expected, await Read($"/calendars/agenda.ics?{query}"), $"agenda.ics?{query}");
         }
@@ -153,7 +155,7 @@ public sealed partial class SelectingInEveryFormat
     /// <summary>The lists of single resources have orders of their own.</summary>
     private async Task CompareOtherLists(PublicList list, string[] parameters, string query, string[] expected)
     {
-        if (list.Feed == FeedId.All && !parameters.Contains("q"))
+        if (list.Feed == FeedId.All && !parameters.Any(it => it is "q" or "placeholder"))
         {
             Same(expected, (await Read($"/v1/updates?{query}limit=6")).Order(), $"/v1/updates?{query}");
         }
@@ -161,7 +163,7 @@ public sealed partial class SelectingInEveryFormat
         if (list == PublicList.Agenda && !parameters.Except(["centre", "region", "topic", "tag", "lang"]).Any())
         {
             string[] both = [.. await Read($"/v1/activities?{query}limit=3"), .. await Read($"/v1/offerings?{query}limit=3")];
-            Same(expected, both.Order(), $"activities and offerings, {query}");
+            Same(expected, both.Except(content.Items.Where(it => it.IsAnyTime).Select(it => it.Id)).Order(), $"activities and offerings, {query}");
         }
     }
 
@@ -172,7 +174,8 @@ public sealed partial class SelectingInEveryFormat
             return [$"{since.AddDays(random.Next(2) + (name == "to" ? 1 : 0)):O}"];
         }
 
-        var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], name is "place" or "q" or "lang" ? 1 : random.Next(1, 3));
+        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" ? 1 : random.Next(1, 3);
+        var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
         return values.Select(it => content.One(it, it.ToUpperInvariant()));
     }
 

@@ -1,6 +1,8 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.ApiClient;
+using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients.Packages;
 
@@ -24,6 +26,14 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         await CallLists(openActivity);
     }
 
+    public Task Mirror(string owner, Post[] posts) => NightlyMirror.Mirror(_client, owner, posts);
+
+    public async Task CallAsLeader(string activityWithOneSeat)
+    {
+        await Task.WhenAll(CallErasure(), CallResponses(), CallNetworks(), CallOffers(activityWithOneSeat));
+        Assert.StartsWith("rbs_", await _client.Keys.RotateAsync((await _client.Keys.CurrentAsync()).Id!), StringComparison.Ordinal);
+    }
+
     private static NewUpdate Draft(string title) => new("kbt", [new("nb", title, "Tekst.")]);
 
     private async Task CallUpdates()
@@ -35,6 +45,46 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         var published = await updates.PublishAsync(changed);
         Assert.Equal(("published", "kafé"), (published.State, published.Tags.Single()));
         Assert.Equal("withdrawn", (await updates.WithdrawAsync(await updates.GetAsync(created.Id), "Feil.")).State);
+    }
+
+    private async Task CallErasure()
+    {
+        var content = await File.ReadAllBytesAsync(Path.Combine(Repository.Root, "deploy/demo/files/forste-gang.pdf"));
+        NewFile file = new("kbt", "Første gang.pdf", ExternalId: "csharp");
+        await _client.Uploads.EraseFileAsync((await _client.Uploads.FileAsync(content, file))!.Id);
+        Assert.Null(await _client.Uploads.FileAsync(content, file));
+
+        var update = await _client.ExternalUpdates.PutAsync("kbt", "csharp", new(Draft("Navn").Texts) { Publish = false });
+        Assert.Empty((await _client.Updates.RedactAsync(update.Id, new(Revision: 1, "Etter ønske"))).Texts);
+        Assert.True((await _client.ExternalUpdates.GetAsync("kbt", "csharp")).Locked);
+    }
+
+    private async Task CallResponses()
+    {
+        var consultation = (await _client.Feeds.ResponsesAsync().FirstAsync()).Consultation;
+        var letter = await _client.Responses.LetterAsync(consultation);
+        Assert.Equal((await _client.Responses.GetAsync(consultation)).Sha256, Convert.ToHexStringLower(SHA256.HashData(letter.Content.Span)));
+        Assert.Matches(@"\.\w+ \w+/", $"{letter.Name} {letter.MediaType}");
+    }
+
+    private async Task CallNetworks()
+    {
+        var networks = _client.Networks;
+        var id = (await networks.CreateAsync("csharp", new("regional", "Nettverk i C#"))).Id;
+        await networks.ChangeAsync(await networks.GetAsync(id), new() { Purpose = "Lære" });
+        Assert.Equal("Lære", (await networks.ListAsync().SingleAsync(it => it.Id == id)).Purpose);
+        Assert.Equal("invited", (await networks.InviteAsync(id, new("sagatun"))).State);
+        Assert.Equal("left", (await networks.LeaveAsync(id, "sagatun")).State);
+        Assert.Equal("active", (await networks.AcceptAsync(id, "kbt")).State);
+        Assert.True(await networks.MembersAsync(id).AnyAsync(it => it.Role == "coordinator"));
+    }
+
+    private async Task CallOffers(string activity)
+    {
+        var seated = await _client.Registrations.CreateAsync(activity, new("physical") { Name = "Deltaker En" });
+        var waiting = await _client.Registrations.CreateAsync(activity, new("physical") { Name = "Deltaker To" });
+        await _client.Registrations.CancelAsync(activity, seated.Id);
+        Assert.Equal("registered", (await _client.Registrations.AcceptOfferAsync(activity, waiting.Id)).State);
     }
 
     private async Task CallDrafts()

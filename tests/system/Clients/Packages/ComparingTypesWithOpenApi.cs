@@ -19,6 +19,18 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         [typeof(UpdateChange)] = "UpdatePatch",
         [typeof(TextChange)] = "UpdateTextRequest",
         [typeof(ConsentAnswer)] = "ConsentRequest",
+        [typeof(Redaction)] = "RedactRequest",
+        [typeof(ExternalPost)] = "ExternalUpdateRequest",
+        [typeof(ExternalUpdateSummary)] = "ExternalUpdateSummaryResponse",
+        [typeof(UploadedPicture)] = "PictureResponse",
+        [typeof(UploadedFile)] = "StoredFileResponse",
+        [typeof(Submission)] = "SubmissionResponse",
+        [typeof(NetworkProfile)] = "NetworkResponse",
+        [typeof(NewNetwork)] = "NetworkRequest",
+        [typeof(NetworkChange)] = "NetworkPatch",
+        [typeof(Membership)] = "MembershipResponse",
+        [typeof(NewMembership)] = "MembershipRequest",
+        [typeof(CurrentKey)] = "CurrentKeyResponse",
         [typeof(Registration)] = "RegistrationResponse",
         [typeof(NewRegistration)] = "RegistrationRequest",
         [typeof(RegistrationChange)] = "RegistrationPatch",
@@ -57,11 +69,10 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         string[] differences = [.. schemas.SelectMany(it => Differences(api, shapes[it.Key.Name], it.Value, it.Key.Name))];
         Assert.True(differences.Length == 0, string.Join("; ", differences));
 
-        foreach (var list in new[] { "getFeed", "listAgenda" })
-        {
-            var parameters = api.Operations.Single(it => it.Name == list).Operation.GetProperty("parameters").EnumerateArray();
-            Assert.Empty(shapes[nameof(Selection)].Fields.Keys.Except(parameters.Select(it => it.GetProperty("name").GetString())));
-        }
+        // The agenda's feeds take every part of a selection.
+        var parameters = api.Operations.Single(it => it.Name == "getAgendaFeed").Operation.GetProperty("parameters").EnumerateArray();
+        var inQuery = parameters.Where(it => it.GetProperty("in").ValueEquals("query")).Select(it => it.GetProperty("name").GetString());
+        Assert.Equal(inQuery.Order(), shapes[nameof(Selection)].Fields.Keys.Append("cursor").Order());
     }
 
     private static List<string> Differences(Description api, TypeShape shape, string schema, string name)

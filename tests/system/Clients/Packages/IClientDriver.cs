@@ -8,6 +8,11 @@ internal interface IClientDriver
 
     Task Sync(string folder);
 
+    Task Mirror(string owner, Post[] posts);
+
+    /// <summary>Makes the calls for files, erasure, responses, networks, offered seats and keys, with a leader's key.</summary>
+    Task CallAsLeader(string activityWithOneSeat);
+
     /// <summary>Makes the typed calls that the guide does not, and checks their results.</summary>
     Task CallEverything(string openActivity);
 }

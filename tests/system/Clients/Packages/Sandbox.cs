@@ -50,12 +50,12 @@ public sealed class Sandbox : IAsyncLifetime
     internal async Task<string> EditorKey() =>
         (await Operator.Post("/v1/keys", new { label = "client", organisation = "kbt", role = "editor" })).IsStatus(201).Text("key");
 
-    internal async Task<string> OpenActivity()
+    internal async Task<string> OpenActivity(int capacity = 20)
     {
         var id = (await Operator.Post("/v1/activities", new
         {
             owner = "kbt", kind = "course", title = "Kurs", place = "Hamar", format = "physical",
-            starts = "2099-05-06T10:00", ends = "2099-05-06T12:00", pools = new { physical = new { capacity = 20 } },
+            starts = "2099-05-06T10:00", ends = "2099-05-06T12:00", pools = new { physical = new { capacity } },
         })).IsStatus(201).Text("id");
         (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Clients.Packages;
@@ -12,6 +13,10 @@ internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
     public Task Publish(string[] titles) => Run("publish", titles);
 
     public Task Sync(string folder) => Run("sync", folder);
+
+    public Task Mirror(string owner, Post[] posts) => Run("mirror", owner, JsonSerializer.Serialize(posts, JsonSerializerOptions.Web));
+
+    public Task CallAsLeader(string activityWithOneSeat) => Run("call-as-leader", activityWithOneSeat);
 
     public Task CallEverything(string openActivity) => Run("call-everything", openActivity);
 

@@ -1,0 +1,84 @@
+using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Api.Updates;
+
+internal sealed class ExternalUpdateEndpoints : IEndpoints
+{
+    private const int LongestId = 200;
+
+    private static readonly Problem invalidId = new(
+        422, "update.external_id", "Use an `externalId` of at most 200 characters without control characters, such as the post's number.");
+
+    public static ApiChapter Chapter { get; } = new("External updates", "Posts of your own website, mirrored as updates under your ids.");
+
+    public static void Map(ApiRoutes routes)
+    {
+        var group = routes.V1.MapGroup("/external-updates").Under(Chapter);
+        group.MapPut("/{owner}/{externalId}", Put).Is(ExternalUpdateOperations.Put);
+        group.MapMethods("/{owner}/{externalId}", Endpoints.Read, Get).Is(ExternalUpdateOperations.Get);
+        group.MapDelete("/{owner}/{externalId}", Delete).Is(ExternalUpdateOperations.Delete);
+        group.MapMethods("/{owner}", Endpoints.Read, List).Is(ExternalUpdateOperations.List);
+    }
+
+    private static async Task<ApiResult<UpdateResponse>> Put(
+        OrganisationId owner, string externalId, Write<ExternalUpdateRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        if (externalId.Length > LongestId || externalId.Any(char.IsControl))
+        {
+            return invalidId;
+        }
+
+        var update = await Find(owner, externalId, grains, cancellation);
+        var outcome = await update.Mirror(write.Command, write.Body.ToPost(owner, externalId), cancellation);
+        var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
+        return outcome.Value is { Result: MirrorResult.Created } created
+            ? result with { Location = $"/v1/updates/{created.Update.Id}" }
+            : result with { Status = StatusCodes.Status200OK };
+    }
+
+    private static async Task<ApiResult<UpdateResponse>> Get(
+        OrganisationId owner, string externalId, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var update = await Find(owner, externalId, grains, cancellation);
+        return (await update.GetExternal(caller, cancellation)).ToResult(it => ResponseOf(it, externalId));
+    }
+
+    private static async Task<ApiResult<NoContent>> Delete(
+        OrganisationId owner, string externalId, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var update = await Find(owner, externalId, grains, cancellation);
+        return (await update.WithdrawAtSource(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    }
+
+    private static async Task<ApiResult<ListResponse<ExternalUpdateSummaryResponse>>> List(
+        OrganisationId owner, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
+        return found.ToResult(all => page.Of(all, it => it.Id.Value, SummaryOf));
+    }
+
+    private static async Task<IUpdateGrain> Find(
+        OrganisationId owner, string externalId, IGrainFactory grains, CancellationToken cancellation) =>
+        grains.Update(new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation)));
+
+    private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) => UpdateResponse.From(external.Update) with
+    {
+        State = StateOf(external.Update.State),
+        ExternalId = externalId,
+        Locked = external.IsLocked,
+        Result = external.Result,
+    };
+
+    private static ExternalUpdateSummaryResponse SummaryOf(ExternalUpdateSummary summary) =>
+        new(summary.ExternalId, summary.Id, StateOf(summary.State), summary.IsLocked);
+
+    /// <summary>Only the desk knows deleted drafts.</summary>
+    private static UpdateState StateOf(UpdateState state) => state == UpdateState.Deleted ? UpdateState.Withdrawn : state;
+}

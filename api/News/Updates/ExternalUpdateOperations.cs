@@ -1,0 +1,47 @@
+using NetworkBackend.Api.Files;
+using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Http.Documents;
+using NetworkBackend.Api.Http.Limits;
+using NetworkBackend.Api.Pictures;
+using NetworkBackend.Callers;
+
+namespace NetworkBackend.Api.Updates;
+
+internal static class ExternalUpdateOperations
+{
+    private static readonly Access editors = Access.Of(Role.Editor, "the update's owner");
+
+    public static Operation Put { get; } = Operation.Write(
+        "putExternalUpdate", "Creates or corrects an update from a post of your website.", "updates.write", 201)
+        .For(editors) with { MayBeThere = true, MayBeGone = true };
+    public static Operation Get { get; } = Operation.Read(
+        "getExternalUpdate", "Returns an update by your id for the post.", "updates.write").For(editors);
+    public static Operation List { get; } = Operation.Read(
+        "listExternalUpdates", "Lists the posts that were sent for an owner, except erased ones.", "updates.write")
+        .For(editors) with { Cost = RequestCosts.Page };
+    public static Operation Delete { get; } = Operation.Write(
+        "deleteExternalUpdate", "Withdraws an update until you send the post again.", "updates.publish", 204).For(editors);
+
+    public static ApiRule Mirroring => new([Put], """
+        Send every post as often as you like, without `If-Match` or `Idempotency-Key`. `result` says what happened. The
+        `externalId` belongs to the owner, so it also holds with another API key. It has up to 200 characters, without `/`,
+        `\` and `%`, and letter case counts. Publishing, and changing what is published, also need `updates.publish`.
+
+        Once the update was edited, withdrawn or erased at the desk or under `/v1/updates`, it is `locked`: this request
+        changes nothing, and returns `200` with the result `ignored`. A post with a text that was erased is ignored too.
+
+        A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
+        that has removed the update is left out. If you send back what you read, give `files` as ids, and add
+        `"publish": false` to keep a draft.
+        """);
+
+    public static ApiRule Withdrawing => new([Delete], """
+        A later `PUT` undoes this withdrawal, and no other. An update that staff have edited is withdrawn too, and then
+        stays withdrawn. The texts are not erased: staff can still read them.
+        """);
+
+    public static ApiRule Uploading => new([PictureOperations.UploadPicture, FileOperations.UploadFile], """
+        An owner's `externalId` is used once. A repeat returns the first upload with `200`, whatever its bytes and
+        description, so give a changed file a new id. After an erasure it returns `410`, and stores nothing.
+        """);
+}

@@ -1,0 +1,33 @@
+using System.Collections.Immutable;
+using System.ComponentModel.DataAnnotations;
+using NetworkBackend.Members;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Api.Updates;
+
+/// <summary>A whole post as your website has it now. Content that you leave out is removed.</summary>
+internal sealed record ExternalUpdateRequest : UpdateContentRequest
+{
+    /// <summary>The texts, one for each language.</summary>
+    [MinLength(1), MaxLength(5)]
+    public required ImmutableArray<TextRecord> Texts { get; init; }
+
+    /// <summary>False to leave a new update as a draft, for staff to publish. Default: true. It never withdraws anything.</summary>
+    public bool? Publish { get; init; }
+
+    /// <summary>True if co-publishers have to accept a changed text again. Otherwise it is a correction, and their names stay.</summary>
+    public bool NewContent { get; init; }
+
+    /// <summary>True to erase permanently all texts, pictures and files that only earlier revisions have.</summary>
+    public bool EraseEarlier { get; init; }
+
+    public ExternalPost ToPost(OrganisationId owner, string externalId) =>
+        new(externalId, DraftOf(owner, Texts) with { Publish = Publish ?? true }, UpdatePatch.KindOf(NewContent), EraseEarlier);
+}
+
+/// <summary>A mirrored update in a list.</summary>
+/// <param name="ExternalId">Your id for the post.</param>
+/// <param name="Id">The id of the update.</param>
+/// <param name="State">Its state.</param>
+/// <param name="Locked">True once staff have edited, withdrawn or erased it.</param>
+internal sealed record ExternalUpdateSummaryResponse(string ExternalId, UpdateId Id, UpdateState State, bool Locked);

@@ -1,0 +1,52 @@
+namespace NetworkBackend.ApiClient;
+
+/// <summary>Networks and their memberships. Changes need a leader's key.</summary>
+public sealed class NetworksClient
+{
+    private readonly Transport _transport;
+
+    internal NetworksClient(Transport transport) => _transport = transport;
+
+    public IAsyncEnumerable<NetworkProfile> ListAsync(CancellationToken cancellationToken = default) =>
+        _transport.ListAsync<NetworkProfile>("/v1/networks?limit=100", cancellationToken);
+
+    public Task<NetworkProfile> GetAsync(string id, CancellationToken cancellationToken = default) =>
+        _transport.GetAsync<NetworkProfile>(PathOf(id), cancellationToken);
+
+    /// <summary>Starts a network, which your organisation then coordinates.</summary>
+    public Task<NetworkProfile> CreateAsync(
+        string id, NewNetwork network, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync<NetworkProfile>(
+            new(HttpMethod.Put, PathOf(id), network, idempotencyKey) { Headers = { ["If-None-Match"] = "*" } }, cancellationToken);
+
+    public Task<NetworkProfile> ChangeAsync(
+        NetworkProfile network, NetworkChange change, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync<NetworkProfile>(
+            new(HttpMethod.Patch, PathOf(network.Id), change, idempotencyKey, network.ETag), cancellationToken);
+
+    public IAsyncEnumerable<Membership> MembersAsync(string id, CancellationToken cancellationToken = default) =>
+        _transport.ListAsync<Membership>($"{PathOf(id)}/members?limit=100", cancellationToken);
+
+    public Task<Membership> InviteAsync(
+        string id, NewMembership membership, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        PostAsync($"{PathOf(id)}/invitations", membership, idempotencyKey, cancellationToken);
+
+    public Task<Membership> ApplyAsync(
+        string id, NewMembership membership, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        PostAsync($"{PathOf(id)}/applications", membership, idempotencyKey, cancellationToken);
+
+    /// <summary>Accepts an invitation or an application.</summary>
+    public Task<Membership> AcceptAsync(
+        string id, string member, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        PostAsync($"{PathOf(id)}/members/{Urls.Segment(member)}/accept", body: null, idempotencyKey, cancellationToken);
+
+    /// <summary>Ends a membership, an invitation or an application.</summary>
+    public Task<Membership> LeaveAsync(
+        string id, string member, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        PostAsync($"{PathOf(id)}/members/{Urls.Segment(member)}/leave", body: null, idempotencyKey, cancellationToken);
+
+    private Task<Membership> PostAsync(string path, object? body, string? idempotencyKey, CancellationToken cancellationToken) =>
+        _transport.SendAsync<Membership>(new(HttpMethod.Post, path, body, idempotencyKey), cancellationToken);
+
+    private static string PathOf(string id) => $"/v1/networks/{Urls.Segment(id)}";
+}

@@ -1,0 +1,30 @@
+namespace NetworkBackend.ApiClient;
+
+/// <summary>Posts of your own website, under your own ids. Every call is safe to repeat.</summary>
+public sealed class ExternalUpdatesClient
+{
+    private readonly Transport _transport;
+
+    internal ExternalUpdatesClient(Transport transport) => _transport = transport;
+
+    /// <summary>Creates or corrects the update. The result is <c>ignored</c> once staff have edited, withdrawn or erased it.</summary>
+    public Task<Update> PutAsync(string owner, string externalId, ExternalPost post, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync<Update>(new(HttpMethod.Put, PathOf(owner, externalId), post), cancellationToken);
+
+    public Task<Update> GetAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>
+        _transport.GetAsync<Update>(PathOf(owner, externalId), cancellationToken);
+
+    /// <summary>All that were sent, also withdrawn ones. You can delete while you iterate.</summary>
+    public IAsyncEnumerable<ExternalUpdateSummary> ListAsync(string owner, CancellationToken cancellationToken = default) =>
+        _transport.ListAsync<ExternalUpdateSummary>($"{PathOf(owner)}?limit=100", cancellationToken);
+
+    /// <summary>Withdraws the update until you send the post again.</summary>
+    public Task DeleteAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>
+        _transport.SendAsync(new(HttpMethod.Delete, PathOf(owner, externalId)), cancellationToken);
+
+    private static string PathOf(string owner) => $"/v1/external-updates/{Urls.Segment(owner)}";
+
+    private static string PathOf(string owner, string externalId) => externalId.AsSpan().ContainsAny('/', '\\', '%')
+        ? throw new ArgumentException("An external id cannot contain /, \\ or %. Use the post's number.", nameof(externalId))
+        : $"{PathOf(owner)}/{Urls.Segment(externalId)}";
+}

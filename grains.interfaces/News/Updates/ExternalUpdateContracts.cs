@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>A post as another website has it now.</summary>
+/// <param name="ExternalId">Its id there.</param>
+/// <param name="Draft">Its whole content.</param>
+/// <param name="Kind">What a difference means for co-publishers.</param>
+/// <param name="ErasesEarlier">True to erase what only earlier revisions have.</param>
+[GenerateSerializer, Immutable, Alias("external-post")]
+public sealed partial record ExternalPost(string ExternalId, UpdateDraft Draft, UpdateChangeKind Kind, bool ErasesEarlier);
+
+/// <summary>What sending a post did. It is ignored if staff have taken the update over, or if its text was erased.</summary>
+public enum MirrorResult
+{
+    /// <summary>The update is new.</summary>
+    Created,
+
+    /// <summary>It was corrected, published or reinstated.</summary>
+    Changed,
+
+    /// <summary>It was the same already.</summary>
+    Unchanged,
+
+    /// <summary>Nothing changed, because the update is locked or the post has a text that was erased.</summary>
+    Ignored,
+}
+
+/// <summary>An update that a program mirrors.</summary>
+/// <param name="Update">The update.</param>
+/// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
+/// <param name="Result">What a command did; null for a query.</param>
+[GenerateSerializer, Immutable, Alias("external-update")]
+public sealed partial record ExternalUpdate(UpdateView Update, bool IsLocked, MirrorResult? Result);
+
+/// <summary>The same in a list.</summary>
+/// <param name="ExternalId">Its id on the other website.</param>
+/// <param name="Id">Its id here.</param>
+/// <param name="State">Its state.</param>
+/// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
+[GenerateSerializer, Immutable, Alias("external-update-summary")]
+public sealed partial record ExternalUpdateSummary(string ExternalId, UpdateId Id, UpdateState State, bool IsLocked);
+
+/// <summary>Lists mirrored updates. Stateless; any key works.</summary>
+[Alias("external-update-queries"), GrainKey('q', "external-updates")]
+public interface IExternalUpdateQueries : IGrainWithStringKey
+{
+    /// <summary>Returns those of an owner by their ids here, after a cursor, without erased ones. For its editors.</summary>
+    [Alias("list")] Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
+        Caller by, OrganisationId owner, string? after, int limit, CancellationToken cancellation);
+}

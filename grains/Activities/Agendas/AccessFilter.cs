@@ -1,0 +1,43 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Offerings;
+using NetworkBackend.Places;
+using NetworkBackend.Selections;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>The parts of a selection that say where and how people take part. Pure.</summary>
+internal sealed class AccessFilter(Selection selection)
+{
+    private readonly SelectedArea? counties = SelectedArea.OfCounties(selection.Counties);
+
+    /// <summary>What the selection's place means; null for none, or an unknown one.</summary>
+    public SelectedArea? Area { get; } = selection.Place is { } typed ? SelectedArea.Of(typed) : null;
+
+    public bool IsNear(Place? place) => Area is null || Area.Contains(place);
+
+    public bool Admits(PlacedOffering offering) =>
+        IsThere(offering.OnMap, offering.Place.IsOnline, hasVenue: !offering.Place.IsOnline) && HasWay(offering.View.Way);
+
+    public bool Admits(PlacedActivity activity) =>
+        IsThere(activity.OnMap, activity.Place.IsOnline, hasVenue: activity.View.Format != ActivityFormat.Digital)
+        && HasWay(UsualWayTo(activity.View));
+
+    /// <summary>What is only online is near every town, and in no county.</summary>
+    private bool IsThere(Place? place, bool isOnline, bool hasVenue)
+    {
+        var hasFormat = selection.IsOnline is not { } wantsOnline || (wantsOnline ? isOnline : hasVenue);
+        var isInArea = (isOnline && Area is { Around.IsEmpty: false }) || IsNear(place);
+        return hasFormat && isInArea && (counties is null || counties.Contains(place));
+    }
+
+    private bool HasWay(WayToJoin way) => selection.Ways.IsEmpty || selection.Ways.Contains(way);
+
+    /// <summary>Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.</summary>
+    private static WayToJoin UsualWayTo(ActivityView activity) => activity.Profile.Access switch
+    {
+        OfferingAccess.Referral => WayToJoin.Referral,
+        OfferingAccess.ContactFirst => WayToJoin.ContactFirst,
+        OfferingAccess.WalkIn when activity.Format != ActivityFormat.Digital => WayToJoin.WalkIn,
+        _ => WayToJoin.SignUp,
+    };
+}

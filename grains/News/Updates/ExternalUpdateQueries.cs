@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Updates;
+
+[GrainType("external-update-queries"), StatelessWorker, Reentrant]
+internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExternalUpdateQueries
+{
+    public const string Table = "external_update";
+
+    public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied)
+    {
+        var after = applied.After;
+        if (after.External is { } external && applied.Before.IsLocked != after.IsLocked)
+        {
+            yield return Statement.Of($"""
+                INSERT INTO external_update (id, owner, id_hash, locked)
+                VALUES ({applied.Id}, {after.Owner.Value}, {external.IdHash}, {after.IsLocked})
+                ON CONFLICT (id) DO UPDATE SET locked = excluded.locked
+                """);
+        }
+    }
+
+    public async Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
+        Caller by, OrganisationId owner, string? after, int limit, CancellationToken cancellation)
+    {
+        if (Update.CheckMirroring(by, owner) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await readModel.Query(
+            $"""
+            SELECT c.body AS external_id, e.id AS id, u.state AS state, e.locked AS locked
+            FROM external_update e JOIN update_row u ON u.id = e.id
+              JOIN content c ON c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND NOT c.redacted
+            WHERE e.owner = {owner.Value} AND e.id > {after ?? ""} ORDER BY e.id LIMIT {(long)limit}
+            """,
+            SummaryOf, cancellation);
+    }
+
+    private static ExternalUpdateSummary SummaryOf(IRow row) =>
+        new(row.Text("external_id"), new(row.Text("id")), row.Value<UpdateState>("state"), row.Bool("locked"));
+}

@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>An update that a program keeps like a post of another website. Staff have the last word.</summary>
+internal sealed partial record Update
+{
+    /// <summary>Null unless it is mirrored.</summary>
+    public ExternalOrigin? External { get; init; }
+
+    /// <summary>True if no program can mirror a post into it.</summary>
+    [JsonIgnore]
+    public bool IsLocked => External is not { IsTakenOver: false } || Readable.Length < Said.Texts.Length;
+
+    /// <summary>True while its program can reinstate it.</summary>
+    [JsonIgnore]
+    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLocked;
+
+    [JsonIgnore]
+    public bool IsWithdrawnForGood => State == UpdateState.Withdrawn && IsLocked;
+
+    /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
+    public static Refusal? CheckMirroring(Caller by, OrganisationId owner) =>
+        by.MayEditFor(owner) ? null
+        : by.Organisation == owner ? CommonRefusals.NotAnEditor
+        : UpdateRefusals.NotFound;
+
+    public static Decision<UpdateEvent> Identify(string? externalIdHash) =>
+        externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
+
+    public Refusal? CheckMirroring(Caller by) => External is null ? UpdateRefusals.NotFound : CheckMirroring(by, Owner);
+
+    public bool Ignores(ExternalPost post) => IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
+
+    /// <summary>The change that makes the update like a post. It leaves out what would be refused night after night.</summary>
+    public UpdateChange ChangeTo(ExternalPost post)
+    {
+        var draft = post.Draft;
+        var content = draft.Content;
+        var date = Published is null ? content.OriginalDate : Said.OriginalDate;
+        return new(content.Texts, content.Topics, content.Tags, content.Networks.RemoveRange(RemovedFrom), Invite: null)
+        {
+            Invite = draft.Invite.RemoveRange(External!.Invited),
+            InviteMembers = draft.InviteMembers.RemoveRange(External.Invited),
+            Audience = content.Audience,
+            Picture = content.Picture == Said.Picture ? null : content.Picture,
+            HasNoPicture = content.Picture is null,
+            Files = draft.Files,
+            Media = content.Media,
+            Material = content.Material,
+            IsNoMaterial = content.Material is null,
+            OriginalUrl = content.OriginalUrl ?? "",
+            OriginalDate = date,
+            HasNoOriginalDate = date is null,
+            Kind = post.Kind,
+            ErasesEarlier = post.ErasesEarlier,
+            Then = draft.Publish ? Publication.Now : null,
+        };
+    }
+
+    /// <summary>Undoes the program's own withdrawal, and makes an ordinary revision in its name. The update is not locked.</summary>
+    public Decision<UpdateEvent> Mirror(UpdateViewer who, Func<Update, Decision<UpdateEvent>> revise, DateTimeOffset now)
+    {
+        Decision<UpdateEvent> reinstating = State switch
+        {
+            not UpdateState.Withdrawn => Decision.AlreadySo,
+            _ when !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ => new UpdateReinstated(now),
+        };
+        var decision = reinstating.Then(events => revise(With(events)));
+        return decision with { Events = ImmutableArray.CreateRange(decision.Events, AtSource) };
+    }
+
+    /// <summary>Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.</summary>
+    public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) => State switch
+    {
+        _ when CheckMirroring(by) is { } refusal => refusal,
+        UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
+        _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
+    };
+
+    private static UpdateEvent AtSource(UpdateEvent change) => change switch
+    {
+        UpdateEdited edited => edited with { AtSource = true },
+        UpdateRevised revised => revised with { AtSource = true },
+        _ => change,
+    };
+
+    private Update Reinstated(DateTimeOffset at)
+    {
+        var unpublished = Others.IsEmpty ? UpdateState.Draft : UpdateState.Inviting;
+        return this with
+        {
+            State = Published is null ? unpublished : UpdateState.Published,
+            Withdrawn = null,
+            ReasonHash = null,
+            Entered = at,
+        };
+    }
+}

@@ -1,0 +1,24 @@
+using System.Security.Cryptography;
+using System.Text;
+using NetworkBackend.Ids;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Shared.Installations;
+
+/// <summary>
+/// Ids are salted, because the id of a picture for members is all that protects it. The salt is in the database and not
+/// among the secrets: those can be replaced, which would double every post.
+/// </summary>
+[GrainType("external-ids"), StatelessWorker, Reentrant]
+internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds
+{
+    public async Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation)
+    {
+        var salt = await readModel.Query(
+            $"SELECT value FROM installation WHERE name = {"external-id-salt"}", row => row.Text("value"), cancellation);
+        var name = Encoding.UTF8.GetBytes($"{prefix}\n{owner}\n{externalId}");
+        return DerivedId.Of(prefix, HMACSHA256.HashData(Encoding.UTF8.GetBytes(salt.Single()), name));
+    }
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Places;
+
+/// <summary>The counties of Norway, and the names that stand for some of them.</summary>
+internal static class Counties
+{
+    /// <summary>Former counties and parts of the country. areas.txt has a town in each county that they stand for.</summary>
+    private static readonly ImmutableArray<string> otherNames =
+    [
+        "Aust-Agder", "Hedmark", "Hordaland", "Nord-Trøndelag", "Oppland", "Sogn og Fjordane", "Sør-Trøndelag",
+        "Troms og Finnmark", "Vest-Agder", "Vestfold og Telemark", "Viken",
+        "Midt-Norge", "Nord-Norge", "Sørlandet", "Vestlandet", "Østlandet",
+    ];
+
+    /// <summary>Those of 2024, and Svalbard.</summary>
+    public static ImmutableArray<string> All { get; } =
+    [
+        "Agder", "Akershus", "Buskerud", "Finnmark", "Innlandet", "Møre og Romsdal", "Nordland", "Oslo", "Rogaland",
+        "Svalbard", "Telemark", "Troms", "Trøndelag", "Vestfold", "Vestland", "Østfold",
+    ];
+
+    private static ILookup<string, string> NamesByKey { get; } = All.Concat(otherNames)
+        .SelectMany(name => PlaceSpelling.Typed(PlaceSpelling.KeyOf(name)), (name, key) => (Name: name, Key: key))
+        .ToLookup(it => it.Key, it => it.Name);
+
+    /// <summary>Today's counties for a name; empty if it is none.</summary>
+    public static ImmutableArray<string> Named(string text)
+    {
+        var words = text.Split(' ').Where(it => !it.StartsWith("fylke", StringComparison.OrdinalIgnoreCase));
+        return NamesByKey[PlaceSpelling.KeyOf(string.Join(' ', words))].FirstOrDefault() switch
+        {
+            null => [],
+            var name when All.Contains(name) => [name],
+            var name => [.. PlaceList.All.TownsOf(PlaceSpelling.KeyOf(name)).Select(it => it.Area).Distinct()],
+        };
+    }
+}

@@ -1,0 +1,2 @@
+-- Keeps the ids that are derived from external ones from being guessed.
+INSERT INTO installation (name, value) VALUES ('external-id-salt', gen_random_uuid()::text);

@@ -1,0 +1,178 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Files;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Pictures;
+using NetworkBackend.Tests.Selections;
+using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Updates;
+
+[Collection("desk")]
+public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+    private string centre = "";
+    private Client program = null!;
+
+    private string Posts => $"/v1/external-updates/{centre}";
+
+    public async Task InitializeAsync()
+    {
+        centre = await gateway.Centre();
+        program = await gateway.KeyFor(centre, "editor", "updates.write", "updates.publish", "pictures.write", "files.write");
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task creates_once_corrects_withdraws_and_reinstates_among_the_old_news()
+    {
+        await RunningGateway.Published(program, centre, "I dag");
+        var first = await Task.WhenAll(Send("Tur"), Send("Tur"), Send("Tur"));
+        Assert.Equal(["created", "unchanged", "unchanged"], first.Select(it => it.Text("result")).Order());
+        Assert.Equal(first[0].Tag, (await Send("Tur", date: "2022-01-01")).Tag);
+        Assert.Equal("native", first[0].Text("origin"));
+        Assert.StartsWith("2021-05-16T22:00", first[0].Text("published"), StringComparison.Ordinal);
+
+        Assert.Equal("changed", (await Send("Lang tur")).Text("result"));
+        Assert.Equal(["I dag", "Lang tur"], await Titles());
+        (await program.Delete($"{Posts}/17")).IsStatus(204);
+        (await program.Delete($"{Posts}/17")).IsStatus(204);
+        Assert.Equal(["I dag"], await Titles());
+
+        await Send("Kort tur");
+        Assert.Equal(["I dag", "Kort tur"], await Titles());
+        var item = (await gateway.Public.Get($"/feeds/centres/{centre}.json")).Items.Last();
+        Assert.Equal("https://senteret.example/17", item.GetProperty("external_url").GetString());
+    }
+
+    [Theory]
+    [InlineData("edit", false)]
+    [InlineData("withdraw", false)]
+    [InlineData("withdraw", true)]
+    [InlineData("redact", false)]
+    [InlineData("redact", true)]
+    public async Task changes_nothing_after_staff_have_acted(string action, bool isDeletedFirst)
+    {
+        var update = (await Send("Tur")).Header("Location")!;
+        if (isDeletedFirst)
+        {
+            await program.Delete($"{Posts}/17");
+        }
+
+        var acted = await (action switch
+        {
+            "edit" => gateway.Operator.Patch(update, new { texts = Texts("Rettet") }, anyVersion),
+            "withdraw" => gateway.Operator.Post($"{update}/withdraw", new { reason = "Etter ønske" }, anyVersion),
+            _ => gateway.Operator.Post($"{update}/redactions", new { revision = 1, reason = "Etter ønske" }),
+        });
+
+        var again = (await Send("Lang tur")).IsStatus(200);
+        Assert.Equal(("ignored", acted.Tag), (again.Text("result"), again.Tag));
+        await program.Delete($"{Posts}/17");
+        await Send("Tur");
+        Assert.Empty(await Titles());
+    }
+
+    [Fact]
+    public async Task erases_its_id_and_its_address_with_its_texts()
+    {
+        const string slug = "møt-navngitt-nordmann";
+        await Send("Først", slug);
+        await program.Put($"{Posts}/{slug}", new { texts = Texts("Så"), originalUrl = $"https://senteret.example/{slug}", eraseEarlier = true });
+        var reverted = await Send("Først", slug);
+        Assert.Equal("ignored", reverted.Text("result"));
+        Assert.Equal(slug, Assert.Single((await program.Get(Posts)).Items).GetProperty("externalId").GetString());
+
+        (await program.Post($"/v1/updates/{reverted.Text("id")}/redactions", new { revision = 2, reason = "Etter ønske" })).IsStatus(200);
+        await Send("Så", slug);
+
+        var tables = await EveryTable.Contents(gateway.Services.GetRequiredService<IDatabase>());
+        Assert.DoesNotContain(tables, it => it.Item2.Contains("navngitt-nordmann", StringComparison.Ordinal));
+    }
+
+    /// <summary>These reach all of the SQL.</summary>
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public Task works_on_each_database(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async own =>
+    {
+        MirroringAWebsite tests = new(own);
+        await tests.InitializeAsync();
+        await tests.erases_its_id_and_its_address_with_its_texts();
+        await tests.creates_once_corrects_withdraws_and_reinstates_among_the_old_news();
+        await new KeepingAnAddress(own).follows_a_region_that_is_renamed_until_a_centre_takes_its_name();
+        await new ConnectingAProgram(own).keeps_idempotency_keys_through_two_rotations_and_revokes_at_once();
+    });
+
+    [Fact]
+    public async Task keeps_the_rules_of_consent_and_does_not_invite_twice()
+    {
+        string[] inviteCentres = [await gateway.Centre(), await gateway.Centre()];
+        var update = (await program.Put($"{Posts}/17", new { texts = Texts("Tur"), inviteCentres })).Header("Location");
+        (await gateway.Operator.Post($"{update}/consents/{inviteCentres[0]}", new { answer = "accept" })).IsStatus(200);
+        await gateway.Operator.Delete($"{update}/consents/{inviteCentres[1]}");
+
+        var changed = await program.Put($"{Posts}/17", new { texts = Texts("Fest"), inviteCentres, newContent = true });
+
+        Assert.Equal(["owner", "invited"], changed.Json.GetProperty("centres").EnumerateArray().Select(it => it.GetProperty("consent").GetString()));
+    }
+
+    [Fact]
+    public async Task publishes_nothing_without_the_permission()
+    {
+        await Send("Tur");
+        await program.Delete($"{Posts}/17");
+        program = await gateway.KeyFor(centre, "editor", "updates.write");
+
+        (await Send("Tur")).IsProblem(403, "update.publish_out_of_scope");
+        (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
+        Assert.Equal("draft", (await program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state"));
+        (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
+    }
+
+    [Theory]
+    [InlineData("picture", "alt=")]
+    [InlineData("file", "name=a.pdf")]
+    public async Task stores_an_upload_once_and_leaves_it_erased(string kind, string query)
+    {
+        var both = await Task.WhenAll(Upload(), Upload());
+        Assert.Equal([200, 201], both.Select(it => it.Status).Order());
+        Assert.Equal(both[0].Text("id"), (await Upload()).IsStatus(200).Text("id"));
+
+        (await program.Delete(both.Single(it => it.Status == 201).Header("Location")!)).IsStatus(204);
+        (await Upload()).IsProblem(410, $"{kind}.erased");
+
+        Task<Reply> Upload() => program.Send(
+            "POST", $"/v1/{kind}s?owner={centre}&{query}&externalId=https://senteret.example/a",
+            new ByteArrayContent(kind == "file" ? Papers.Pdf("Hei") : Drawings.Png(8, 6)), ("Content-Type", "application/octet-stream"));
+    }
+
+    [Fact]
+    public async Task takes_an_original_at_the_desk_and_fixes_its_date()
+    {
+        await RunningGateway.Published(program, centre, "I dag");
+        using var editor = await Visitor.For(gateway, centre);
+        await editor.Follow("Skriv en sak");
+        await editor.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Tekst."), ("opprinnelig-dato", "2099-05-17"));
+        Assert.Contains("mellom 1990 og i dag", editor.Text, StringComparison.Ordinal);
+        await editor.Press("Publiser", ("opprinnelig-dato", "2021-05-17"), ("opprinnelig-adresse", "avisa.example/tur"));
+        await editor.Press("Lagre endringen", ("tittel-nb", "Lang tur"));
+        var update = $"/v1/updates/{editor.Address.Split('/', '?')[4]}";
+
+        Assert.Equal(["I dag", "Lang tur"], await Titles());
+        await editor.Follow("Vis på nettstedet");
+        Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
+        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, anyVersion)).IsProblem(409, "update.original_date_fixed");
+        (await program.Patch(update, new { originalUrl = "javascript:x" }, anyVersion)).IsProblem(422, "update.original_url");
+    }
+
+    private static object[] Texts(string title) => [new { language = "nb", title, body = "Tekst." }];
+
+    private Task<Reply> Send(string title, string id = "17", string date = "2021-05-17") =>
+        program.Put($"{Posts}/{id}", new { texts = Texts(title), originalUrl = $"https://senteret.example/{id}", originalDate = date });
+
+    private async Task<IEnumerable<string?>> Titles() =>
+        (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Select(it => it.GetProperty("title").GetString());
+}

@@ -1,0 +1,82 @@
+using System.Text;
+using NetworkBackend.Tests.Feeds.Syndication;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Selections;
+
+[Collection("gateway")]
+public sealed class KeepingAnAddress(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Fact]
+    public async Task follows_a_region_that_is_renamed_until_a_centre_takes_its_name()
+    {
+        var centre = await gateway.Centre();
+        var region = gateway.Name("Ødemark");
+        await RunningGateway.Published(gateway.Operator, centre);
+        await FollowingASelection.Offer(gateway.Operator, centre, "tur");
+        await Move(centre, region);
+        await Move(centre, $"Nye {region}");
+        await Move(centre, $"Store {region}");
+
+        foreach (var list in new[] { "/feeds/all.rss", "/feeds/activities.rss", "/calendars/agenda.ics", "/v1/updates", "/v1/offerings" })
+        {
+            Assert.Contains(centre, await Text($"{list}?region={region.ToLowerInvariant()}"), StringComparison.Ordinal);
+        }
+
+        await Move(await gateway.Centre(), region);
+        Assert.Empty((await gateway.Public.Get($"/v1/updates?region={region}")).Items);
+    }
+
+    [Fact]
+    public async Task names_the_open_successor_of_a_closed_centre_until_it_reopens()
+    {
+        string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
+        var old = centres[0];
+        await RunningGateway.Published(gateway.Operator, old);
+        foreach (var (centre, successor) in centres.Zip(centres[1..]))
+        {
+            (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, anyVersion)).IsStatus(200);
+        }
+
+        foreach (var format in new[] { "rss", "atom", "json", "html" })
+        {
+            foreach (var feed in new[] { $"centres/{old}.{format}", $"all.{format}?centre={old}", $"activities.{format}?centre={old}" })
+            {
+                Assert.Contains($"{centres[2]} i stedet", await Text($"/feeds/{feed}"), StringComparison.Ordinal);
+            }
+        }
+
+        var atom = await gateway.Public.Get($"/feeds/centres/{old}.atom");
+        Assert.Empty(FeedRules.BrokenByAtom(atom.Body, $"{gateway.Public.Http.BaseAddress}feeds/centres/{old}.atom", atom.Header("Content-Type")));
+        Assert.Single((await gateway.Public.Get($"/v1/feeds/centres/{old}")).Items);
+        await Text($"/calendars/centres/{old}.ics");
+        await Text($"/calendars/centres/{old}/offerings.ics");
+        await Text($"/calendars/agenda.ics?centre={old}");
+        await Text($"/v1/doors?centre={old}");
+        await Text($"/nyheter?senter={old}");
+        await Text($"/tilbud?senter={old}");
+
+        await gateway.Operator.Post($"/v1/centres/{old}/reopen", null, anyVersion);
+        Assert.Single((await gateway.Public.Get($"/feeds/centres/{old}.json")).Items);
+    }
+
+    [Fact]
+    public async Task answers_for_a_network_that_is_renamed_and_closed()
+    {
+        var network = await gateway.Network();
+        var ended = new { name = $"Tidligere {network}", from = "2020-01-01", to = "2020-12-31" };
+        (await gateway.Operator.Patch($"/v1/networks/{network}", ended, anyVersion)).IsStatus(200);
+
+        foreach (var address in new[] { $"/feeds/networks/{network}.rss", $"/feeds/all.rss?network={network}", $"/calendars/networks/{network}.ics" })
+        {
+            Assert.Contains(ended.name, await Text(address), StringComparison.Ordinal);
+        }
+    }
+
+    private async Task Move(string centre, string region) =>
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, anyVersion)).IsStatus(200);
+
+    private async Task<string> Text(string address) => Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
+}

@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.ApiClient;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Pictures;
+using NetworkBackend.Tests.Start;
+
+namespace NetworkBackend.Tests.Clients.Packages;
+
+[Collection("clients")]
+public class ConnectingAWebsite(Sandbox sandbox)
+{
+    private Uri Server => sandbox.Server.Address;
+
+    [Fact]
+    public Task doubles_nothing_and_brings_nothing_back_in_csharp() => Mirror("speil-cs", key => new CSharpDriver(Server, key));
+
+    [NodeFact]
+    public Task doubles_nothing_and_brings_nothing_back_in_typescript() => Mirror("speil-ts", key => new TypeScriptDriver(Server, key));
+
+    [Fact]
+    public async Task makes_a_leaders_calls_in_csharp() =>
+        await new CSharpDriver(Server, await LeaderKey()).CallAsLeader(await sandbox.OpenActivity(capacity: 1));
+
+    [NodeFact]
+    public async Task makes_a_leaders_calls_in_typescript() =>
+        await new TypeScriptDriver(Server, await LeaderKey()).CallAsLeader(await sandbox.OpenActivity(capacity: 1));
+
+    [Fact]
+    public async Task does_not_retry_https_at_a_plain_port()
+    {
+        NetworkClient client = new($"https://{Server.Authority}");
+        using CancellationTokenSource beforeTheLastRetry = new(TimeSpan.FromSeconds(30));
+        await Assert.ThrowsAsync<ConnectionException>(() => client.Networks.GetAsync("any", beforeTheLastRetry.Token));
+    }
+
+    [Theory]
+    [InlineData("ts", "clients/typescript/test/mirror.ts")]
+    [InlineData("csharp", "tests/system/Clients/Packages/NightlyMirror.cs")]
+    public void is_the_manuals_program_of_fifteen_lines(string language, string file)
+    {
+        var program = Unindented("docs/api/mirror.md").Split($"```{language}\n")[1].Split("```")[0];
+        Assert.InRange(program.Count('\n'), 5, 15);
+        Assert.Contains(program, Unindented(file), StringComparison.Ordinal);
+
+        static string Unindented(string path) => Regex.Replace(File.ReadAllText(Path.Combine(Repository.Root, path)), "(?m)^ +", "");
+    }
+
+    private async Task Mirror(string owner, Func<string, IClientDriver> driver)
+    {
+        using var leader = await LeaderOfNew(owner);
+        Post[] posts = [PostOf(1), PostOf(2), PostOf(3), PostOf(4) with { Image = null }];
+        var key = await KeyFrom("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
+        await driver(key).Mirror(owner, posts);
+        var position = await sandbox.Public.ToTheEnd("/v1/changes?limit=100");
+        await driver(key).Mirror(owner, posts);
+        Assert.DoesNotContain((await sandbox.Public.Get(position)).Items, it => $"{it}".Contains("-ext", StringComparison.Ordinal));
+
+        key = await KeyFrom("Bytt nøkkel");
+        NetworkClient client = new(Server.AbsoluteUri, key);
+        await client.Uploads.ErasePictureAsync((await client.ExternalUpdates.GetAsync(owner, "2")).Picture!);
+        await leader.Open($"/desk/{owner}/saker/{(await client.ExternalUpdates.GetAsync(owner, "3")).Id}/fjern");
+        await leader.Press("Trekk saken tilbake", ("grunn", "Etter ønske"));
+        await driver(key).Mirror(owner, [posts[0] with { Title = "Rettet" }, posts[1], posts[2]]);
+
+        var feed = await client.Feeds.NewsAsync($"centres/{owner}").ToListAsync();
+        Assert.Equal([("Sak 2", false), ("Rettet", true)], feed.Select(it => (it.Title, it.Picture is not null)));
+
+        async Task<string> KeyFrom(string button, params (string, object?)[] typed)
+        {
+            await leader.Open($"/desk/{owner}/programmer");
+            await leader.Press(button, typed);
+            return leader.Page.QuerySelector("input[data-copy]")!.GetAttribute("value")!;
+        }
+    }
+
+    private static Post PostOf(int number) => new(
+        $"{number}", $"Sak {number}", "Tekst.", $"https://senteret.example/?p={number}", new(2021, number, 1, 12, 0, 0, TimeSpan.Zero),
+        new($"https://senteret.example/{number}.png", Alt: "", Drawings.Png(8, 6)));
+
+    private async Task<string> LeaderKey() =>
+        (await sandbox.Operator.Post("/v1/keys", new { label = "client", organisation = "kbt", role = "leader" })).Text("key");
+
+    private async Task<Visitor> LeaderOfNew(string organisation)
+    {
+        var centre = $"/v1/centres/{organisation}";
+        await sandbox.Operator.Put(centre, new { kind = "local", name = organisation }, ("If-None-Match", "*"));
+        var person = (await sandbox.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id");
+        await sandbox.Operator.Put($"{centre}/staff/{person}", new { role = "leader" });
+        var link = await sandbox.Operator.Post("/v1/keys", new { label = "link", organisation, person, role = "leader", purpose = "sign-in-link" });
+        Visitor leader = new(Server);
+        await leader.Open($"/logg-inn?kode={link.Text("key")}");
+        await leader.Press("Logg inn");
+        return leader;
+    }
+}

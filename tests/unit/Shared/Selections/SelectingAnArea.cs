@@ -1,0 +1,39 @@
+using NetworkBackend.Places;
+
+namespace NetworkBackend.Tests.Selections;
+
+public sealed class SelectingAnArea
+{
+    [Theory]
+    [InlineData("Oslo", "Oslo", "")]
+    [InlineData("hamr", "Hamar", "")]
+    [InlineData("Os, Innlandet", "Os", "")]
+    [InlineData("Sandvika, Bærum", "Sandvika", "")]
+    [InlineData("Storgata 1, 2406 Elverum", "Elverum", "")]
+    [InlineData("Lofoten", "Svolvær", "")]
+    [InlineData("Trondheim,Namsos", "Trondheim Namsos", "")]
+    [InlineData("Trondheim, Namsoss,", "Trondheim Namsos", "")]
+    [InlineData("Bodø, Narvik kommune, Mo i Rana", "Bodø Narvik Mo i Rana", "")]
+    [InlineData("Os, Innlandet, Bergen", "Os Bergen", "")]
+    [InlineData("2317,7800", "Hamar Namsos", "")]
+    [InlineData("Bergen, Trøndelag", "Bergen", "Trøndelag")]
+    [InlineData("trondelag fylke", "", "Trøndelag")]
+    [InlineData("Trøndlag", "", "Trøndelag")]
+    [InlineData("Møre og Romsdal", "", "Møre og Romsdal")]
+    [InlineData("Troms,Finnmark", "", "Troms Finnmark")]
+    [InlineData("Hedmark", "", "Innlandet")]
+    [InlineData("Nord-Norge", "", "Troms Nordland Finnmark")]
+    public void guesses_one_town_only_as_a_last_resort(string text, string places, string counties)
+    {
+        var area = SelectedArea.Of(text)!;
+        Assert.Equal((places, counties), (string.Join(' ', area.Around.Select(it => it.Place.Name)), string.Join(' ', area.InCounties)));
+    }
+
+    [Fact]
+    public void has_every_place_in_a_county() =>
+        Assert.Equal(Counties.All.Order(), PlaceList.All.Places.Select(PlaceList.All.CountyOf).Distinct().Order());
+
+    [Fact]
+    public void takes_every_county_as_a_place() =>
+        Assert.All(Counties.All.Remove("Oslo"), it => Assert.Equal(it, Assert.Single(SelectedArea.Of(it)!.InCounties)));
+}

@@ -1,0 +1,48 @@
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Updates;
+
+/// <summary>Where and when an update was first published.</summary>
+internal static class OriginalFields
+{
+    private const string DateName = "opprinnelig-dato";
+
+    public static Form<UpdateContent> Original(this Form<UpdateContent> form, UpdateView? saved, DeskWords words)
+    {
+        var date = saved?.Published is null ? Field.Date(words.OriginalDate, DateName, saved?.Content.OriginalDate) : null;
+        return form
+            .Folded(words.PublishedElsewhere)
+            .Text(UpdateContentFields.OriginalUrl, words.OriginalUrl, "opprinnelig-adresse")
+            .Add(date, (content, request) => content with { OriginalDate = DateIn(request) });
+    }
+
+    /// <summary>An unreadable date becomes one that the grain refuses, so that an old text is not published as today's.</summary>
+    private static DateTimeOffset? DateIn(DeskRequest request) => request.TextOrNull(DateName) switch
+    {
+        null => null,
+        var typed when HoursForm.Day(typed) is { Year: > 1 } day => NorwegianDates.Midnight(day.ToDateTime(default)).ToUniversalTime(),
+        _ => DateTimeOffset.UnixEpoch,
+    };
+
+    extension(DeskWords words)
+    {
+        public string PublishedElsewhere => words[
+            "Først publisert et annet sted",
+            "Først publisert ein annan stad",
+            "First published elsewhere"];
+        public string OriginalUrl => words["Lenke til originalen", "Lenke til originalen", "Link to the original"];
+        public string OriginalDate => words[
+            "Opprinnelig dato (kan ikke endres etter publisering)",
+            "Opphavleg dato (kan ikkje endrast etter publisering)",
+            "Original date (cannot change after publication)"];
+        public string IsMirrored => words[
+            "Denne saken kom fra nettstedet deres. Når noen har endret den her, følger den ikke lenger rettinger der.",
+            "Denne saka kom frå nettstaden dykkar. Når nokon har endra henne her, følgjer ho ikkje lenger rettingar der.",
+            "This update came from your website. Once someone has changed it here, it no longer follows corrections there."];
+    }
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Feeds;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Offerings;
+
+namespace NetworkBackend.Web.Selections;
+
+/// <summary>A page of what is on next, for feeds and their preview: the dates, and then the offerings without times.</summary>
+/// <param name="Items">The items.</param>
+/// <param name="Next">The cursor of the next page; null on the last.</param>
+internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? Next)
+{
+    public static async Task<ListedAgenda> Read(
+        IGrainFactory grains, AgendaSelection wanted, AgendaCursor? after, int limit, SiteContext at, CancellationToken cancellation)
+    {
+        wanted = wanted with { WithAnyTime = wanted.Selection.WithAnyTime };
+        var agenda = await grains.AgendaQueries.Read(wanted, after, limit, cancellation);
+        var listed = agenda.Items.Select(it => (Item: ListedItem.Of(it, at), it.Cursor)).ToList();
+        if (agenda.Next is null)
+        {
+            var lastId = after?.Starts == DateTimeOffset.MaxValue ? after.Id : "";
+            listed.AddRange(agenda.AnyTime
+                .Where(it => string.CompareOrdinal(it.Id.Value, lastId) > 0)
+                .OrderBy(it => it.Id.Value, StringComparer.Ordinal)
+                .Select(it => (ItemOf(it, at), new AgendaCursor(DateTimeOffset.MaxValue, it.Id.Value))));
+        }
+
+        var next = listed.Count > limit ? listed[limit - 1].Cursor : agenda.Next;
+        return new([.. listed.Take(limit).Select(it => it.Item)], next);
+    }
+
+    private static ListedItem ItemOf(OfferingView offering, SiteContext at)
+    {
+        var text = Languages.Choose(offering.Facts.Texts, at.TextLanguage ?? at.Words.Language, it => it.Language)!;
+        string?[] facts = [offering.WhereIn(at), at.Words.HowToCome(offering, at.Today)];
+        return new($"agenda/{offering.Id}", text.Title, string.Join(". ", facts.OfType<string>()), at.AddressOf(offering))
+        {
+            Written = (text.Title, text.Language),
+            WrittenInText = [offering.Facts.Place.Venue],
+            Authors = [at.NameOf(offering.Owner)],
+            Changed = offering.Changed,
+        };
+    }
+}
