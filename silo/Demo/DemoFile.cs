@@ -37,6 +37,10 @@ internal sealed record DemoFile
     public IReadOnlyList<Activity>? Activities { get; init; }
     public IReadOnlyList<Offering>? Offerings { get; init; }
 
+    /// <summary>The ids of the centres and organisations that do not exist.</summary>
+    public IEnumerable<string> Examples =>
+        Centres.Where(it => it.Example).Select(it => it.Id).Concat(Organisations.Where(it => it.Example).Select(it => it.Id));
+
     /// <summary>Reads a file, together with the one that it extends.</summary>
     /// <exception cref="SiloRefusedException">One of them cannot be read.</exception>
     public static async Task<DemoFile> Read(string file, CancellationToken cancellation)
@@ -59,7 +63,7 @@ internal sealed record DemoFile
     public string Marked(string centre, string title, string language = "nb")
     {
         var mark = language == "en" ? "Example: " : "Eksempel: ";
-        var isExample = Centres.Any(it => it.Id == centre && it.Example);
+        var isExample = Examples.Contains(centre);
         return isExample && !title.StartsWith(mark, StringComparison.Ordinal) ? mark + title : title;
     }
 
@@ -115,11 +119,13 @@ internal sealed record DemoFile
         string? Venue = null, string? Address = null, IReadOnlyList<string>? Topics = null, IReadOnlyList<ForWhom>? ForWhom = null,
         IReadOnlyList<Facility>? Facilities = null, string? FirstTime = null, Translation? English = null, IReadOnlyList<string>? Tags = null);
 
-    internal sealed record Organisation(string Id, string Kind, string Name);
+    internal sealed record Organisation(
+        string Id, string Kind, string Name, string? Summary = null, string? RecoveryContacts = null, bool Example = false);
 
     internal sealed record Network(
         string Id, NetworkKind Kind, string Name, IReadOnlyList<Membership> Members, string? Since = null, string? From = null, string? To = null,
-        IReadOnlyList<string>? Goals = null);
+        IReadOnlyList<string>? Goals = null,
+        string? Purpose = null, string? Contact = null, bool? MembersPublish = null);
 
     internal sealed record Membership(string Id, string Role);
 

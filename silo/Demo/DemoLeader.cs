@@ -23,9 +23,9 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
 
         var person = grains.Person(Person);
         DemoSteps.Check(await person.Register(DemoSteps.CommandFor("person", Person.Value), new(label, null), cancellation));
-        foreach (var centre in demo.Centres.Where(it => it.Example))
+        foreach (var centre in demo.Examples)
         {
-            DemoSteps.Check(await person.Grant(DemoSteps.CommandFor(GrantStep, centre.Id), new(centre.Id), Role.Leader, cancellation));
+            DemoSteps.Check(await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new(centre), Role.Leader, cancellation));
         }
     }
 

@@ -91,14 +91,19 @@ internal sealed class DemoNetwork(
     }
 
     private async Task Load(DemoFile.Organisation it, CancellationToken cancellation) =>
-        DemoSteps.Check(await grains.Member(new(it.Id)).Put(DemoSteps.CommandFor("member", it.Id), new(it.Kind, it.Name, null, null), cancellation));
+        DemoSteps.Check(await grains.Member(new(it.Id)).Put(
+            DemoSteps.CommandFor("member", it.Id),
+            new(it.Kind, it.Name, OrganisationNumber: null, Municipality: null, Summary: it.Summary, RecoveryContacts: it.RecoveryContacts),
+            cancellation));
 
     private async Task Load(DemoFile.Network network, CancellationToken cancellation)
     {
         NetworkId id = new(network.Id);
         var from = Day(network.From ?? network.Since);
         DemoSteps.Check(await grains.Network(id).Put(
-            DemoSteps.CommandFor("network", network.Id), new(network.Kind, network.Name, [.. network.Goals ?? []], from, Day(network.To)), cancellation));
+            DemoSteps.CommandFor("network", network.Id),
+            new(network.Kind, network.Name, [.. network.Goals ?? []], from, Day(network.To), network.Purpose, network.Contact, network.MembersPublish),
+            cancellation));
         await Task.WhenAll(network.Members.Select(async member =>
         {
             var membership = grains.Membership(id, new(member.Id));

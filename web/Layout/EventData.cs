@@ -42,7 +42,7 @@ internal sealed record EventData(string Name, DateTimeOffset Starts, DateTimeOff
         ["location"] = (AtThePlace, Online) switch { ({ } room, { } link) => new[] { room, link }, var (room, link) => room ?? link },
         ["organizer"] = Organisers.Select(it => new Dictionary<string, string>
         {
-            ["@type"] = "Organization", ["name"] = at.NameOf(it), ["url"] = $"{at.Host}{at.Links.Of(it)}",
+            ["@type"] = "Organization", ["name"] = at.NameOf(it), ["url"] = $"{at.Host}{at.PageOf(it)}",
         }),
     }.Where(it => it.Value is not null).ToDictionary());
 

@@ -49,7 +49,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
             RssKey = item.Key,
             Written = (entry.Title, entry.Language),
             WrittenInText = [occurrence.Reason?.TrimEnd('.'), occurrence.Offering?.Facts.Place.Venue],
-            Authors = [.. occurrence.Centres.Select(at.NameOf)],
+            Authors = [.. occurrence.Centres.Union(occurrence.Members()).Select(at.NameOf)],
             Changed = occurrence.Modified,
         };
     }

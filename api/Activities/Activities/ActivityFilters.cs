@@ -26,7 +26,7 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
 {
     private static readonly string[] states = [.. EnumNames.All(typeof(ActivityState))];
 
-    private static readonly SelectionRules rules = new("centre", "network", "region", "topic", "tag", "kind", "from", "to", "lang")
+    private static readonly SelectionRules rules = new("centre", "member", "network", "region", "topic", "tag", "kind", "from", "to", "lang")
     {
         Kinds = SelectionRules.NamesOf<ActivityKind>(),
     };

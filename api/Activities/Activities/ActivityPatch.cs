@@ -84,6 +84,10 @@ internal sealed partial record ActivityPatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? Organisers { get; init; }
 
+    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>.</summary>
+    [MaxLength(200), Distinct]
+    public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
+
     /// <summary>The new seats. After the confirmation this can only add seats. To reduce them, use <c>POST /v1/activities/{id}/shape</c>.</summary>
     public PoolsChange? Pools { get; init; }
 
@@ -124,6 +128,7 @@ internal sealed partial record ActivityPatch : IMergePatch
         Profile?.ToProfile(), Starts is null && Ends is null && Period is null ? null : Times.Of(Starts, Ends, Period),
         Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null, Organisers, Pools?.ToPlan(), null)
     {
+        InviteMembers = InviteMembers ?? [],
         Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome,
         Fields = new(
             Kind, Language, Network, Funding, Topics, Partners is { } all ? [.. all.Select(it => it.ToPartner())] : null,

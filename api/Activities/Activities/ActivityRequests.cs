@@ -236,6 +236,10 @@ internal sealed record ActivityRequest : ProfileRecord
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId> Organisers { get; init; } = [];
 
+    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>.</summary>
+    [MaxLength(200), Distinct]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
+
     public required PoolsRequest Pools { get; init; }
 
     public SeatRulesRecord? Rules { get; init; }
@@ -264,6 +268,7 @@ internal sealed record ActivityRequest : ProfileRecord
         Pools.ToPlan(),
         Rules?.ToRules() ?? SeatRules.Usual)
     {
+        InviteMembers = InviteMembers,
         Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome, SignUpUntil = SignUpUntil,
     };
 }

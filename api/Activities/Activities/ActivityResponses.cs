@@ -6,6 +6,7 @@ using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Updates;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -144,7 +145,7 @@ internal sealed partial record ActivityResponse(
         Topics: it.Profile.Topics,
         Partners: [.. it.Profile.Partners.Select(PartnerRecord.From)],
         Programme: [.. it.Programme.Select(SessionResponse.From)],
-        Organisers: [.. it.Organisers.Select(centre => new ConsentResponse(centre.Id, centre.Consent))],
+        Organisers: [.. it.Organisers.ExceptBy(it.Members.Select(one => one.Id), one => one.Id).Select(ConsentResponse.From)],
         Pools: new(PoolResponse.From(it.Pools, AttendanceMode.Physical), PoolResponse.From(it.Pools, AttendanceMode.Digital)),
         Rules: SeatRulesRecord.From(it.Rules),
         Reason: it.Reason,
@@ -164,9 +165,21 @@ internal sealed partial record ActivityResponse(
         Access: it.Profile.Access,
         SignUpUntil: it.SignUpUntil)
     {
+        Members = ConsentResponse.OfMembers(it.Members),
+        OwnerKind = ConsentResponse.KindOfOwner(it.Members),
+        RemovedFrom = NetworkRemovalResponse.From(it.Removals),
         Tag = EntityTag.Of(it.Revision,
             $"{string.Join('.', it.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(it.IsFull ? "-full" : "")}"),
     }.WithTextsOf(it.Profile);
+
+    /// <summary>The member organisations that own it or were invited. The public sees only those that organise it.</summary>
+    public ImmutableArray<ConsentResponse> Members { get; private init; }
+
+    public OwnerKind OwnerKind { get; private init; }
+
+    /// <summary>The networks that coordinators removed from it. Only for its owner, and not in lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<NetworkRemovalResponse>? RemovedFrom { get; private init; }
 }
 
 /// <summary>The result of a format or schedule change.</summary>

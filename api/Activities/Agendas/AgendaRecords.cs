@@ -32,9 +32,11 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 /// <param name="Page">The URL of its page on the site.</param>
 /// <param name="Offering">The offering of which it is a date.</param>
 /// <param name="Activity">The activity. An activity that gives seats to a date of an offering has both ids.</param>
+/// <param name="Members">The member organisations that organise it.</param>
 internal sealed record OccurrenceResponse(
     string Id, string Title, string Language, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, OccurrenceState State, OccurrenceCause? Cause,
-    string? Reason, WayToJoin Join, ImmutableArray<OrganisationId> Centres, OccurrencePlaceRecord Place, string Page, OfferingId? Offering,
+    string? Reason, WayToJoin Join, ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<OrganisationId> Members, OccurrencePlaceRecord Place, string Page, OfferingId? Offering,
     ActivityId? Activity)
 {
     public static OccurrenceResponse Of(Occurrence it, SiteContext at)
@@ -42,7 +44,8 @@ internal sealed record OccurrenceResponse(
         var entry = DayEntry.Of(it, at);
         return new(
             it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? entry.Note,
-            it.Way, it.Centres, new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
+            it.Way, it.Centres.RemoveRange(it.Members()), it.Members(),
+            new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
             it.Activity?.Id);
     }
 }

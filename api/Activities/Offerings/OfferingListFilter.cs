@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Offerings;
 /// <summary>The selection and page of a list of offerings.</summary>
 internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
-    private static readonly SelectionRules rules = new("centre", "region", "topic", "tag", "kind", "lang", "forWhom")
+    private static readonly SelectionRules rules = new("centre", "network", "region", "topic", "tag", "kind", "lang", "forWhom")
     {
         Kinds = SelectionRules.NamesOf<OfferingKind>(),
     };

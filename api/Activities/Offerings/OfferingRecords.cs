@@ -75,6 +75,10 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [MaxLength(50), Distinct]
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 
+    /// <summary>The networks of the centre on whose pages and in whose agendas it appears. Omit it to keep them.</summary>
+    [MaxLength(50), Distinct]
+    public ImmutableArray<NetworkId>? ShownIn { get; init; }
+
     /// <summary>The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.</summary>
     [Day]
     public string? Checked { get; init; }
@@ -84,7 +88,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
     public OfferingFacts ToFacts() => AddTextsTo(new OfferingFacts(
         Kind, [.. Texts.Select(it => it.ToText())], Topics, ForWhom, Languages, Price, Week(), Access,
         AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())), FirstTime, DayAttribute.Read(Checked),
-        Audience == Audience.Members ? Networks : null));
+        Audience == Audience.Members ? Networks : null, ShownIn: ShownIn));
 }
 
 /// <summary>What a centre says about an offering. It takes all fields of a response, so that you can send one back.</summary>
@@ -205,6 +209,9 @@ internal sealed partial record OfferingResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LocationRecord? Location { get; init; }
 
+    /// <summary>The networks on whose pages and in whose agendas it appears.</summary>
+    public ImmutableArray<NetworkId> ShownIn { get; init; } = [];
+
     public static OfferingResponse Of(OfferingView view)
     {
         var (it, week) = (view.Facts, view.Facts.Times);
@@ -218,6 +225,7 @@ internal sealed partial record OfferingResponse(
             it.MembersOf is null ? Audience.Public : Audience.Members, it.MembersOf ?? [], DayAttribute.WriteOrNull(it.Checked), view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
             [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))])
-        { Tag = EntityTag.Of(view.Version), Location = LocationRecord.From(it.Place.Location) }.WithTextsOf(it).WithTextsOf(it.Place);
+        { Tag = EntityTag.Of(view.Version), ShownIn = it.ShownIn ?? [], Location = LocationRecord.From(it.Place.Location) }
+        .WithTextsOf(it).WithTextsOf(it.Place);
     }
 }

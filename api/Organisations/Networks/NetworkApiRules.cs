@@ -25,4 +25,20 @@ internal static class NetworkApiRules
         it is also refused if it has `since`, or if the network's [last day](/docs/manual/api/organisations#networks)
         has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
         """);
+
+    public static ApiRule Starting => new([NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork], """
+        Any leader can start a regional or learning network, and their organisation becomes its coordinator. A leader
+        cannot take the name of another network or an organisation; case, spaces and punctuation do not count.
+
+        Only operators create the national network, change its period or any network's `kind`, set a last day in the
+        past, or change a network after its last day.
+        """);
+
+    public static ApiRule Removing => new([NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity], """
+        The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
+        other network. An activity keeps its page and its participants.
+
+        The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
+        `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
+        """);
 }

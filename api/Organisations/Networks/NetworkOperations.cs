@@ -35,4 +35,7 @@ internal static class NetworkOperations
 
     public static Operation RemoveUpdate { get; } = Operation.Write(
         "removeUpdateFromNetwork", "Removes a network from a published update for good.", "networks.write", 204).For(leadersOfCoordinator);
+
+    public static Operation RemoveActivity { get; } = Operation.Write(
+        "removeActivityFromNetwork", "Removes a network from a published activity for good.", "networks.write", 204).For(leadersOfCoordinator);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel.DataAnnotations;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Writes;
@@ -28,9 +29,14 @@ internal static class NetworkRemovalEndpoints
     public static void MapRemovals(this IEndpointRouteBuilder networks)
     {
         networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
+        networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivity).Is(NetworkOperations.RemoveActivity);
     }
 
     private static async Task<ApiResult<NoContent>> RemoveUpdate(
         NetworkId id, UpdateId update, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Update(update).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
+
+    private static async Task<ApiResult<NoContent>> RemoveActivity(
+        NetworkId id, ActivityId activity, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.Activity(activity).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
 }

@@ -64,6 +64,10 @@ public sealed partial record NewActivity(
     /// <summary>The last day for signing up; null if sign-up closes at the start.</summary>
     [Id(5)]
     public DateOnly? SignUpUntil { get; init; }
+
+    /// <summary>Member organisations to invite to co-organise.</summary>
+    [Id(6)]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 }
 
 /// <summary>When and where an activity takes place again.</summary>
@@ -150,4 +154,8 @@ public sealed partial record ActivityChange(
 
     /// <summary>No change.</summary>
     public static ActivityChange None { get; } = new(Profile: null, Time: null, Programme: null, Organisers: null, Pools: null, Rules: null);
+
+    /// <summary>Member organisations to invite to co-organise.</summary>
+    [Id(12)]
+    public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
 }

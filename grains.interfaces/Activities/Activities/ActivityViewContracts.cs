@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
@@ -122,6 +123,17 @@ public sealed partial record ActivityView(
 
     /// <summary>How long before the start the first people come.</summary>
     public static TimeSpan Arrival { get; } = TimeSpan.FromHours(3);
+
+    /// <summary>The member organisations that own it or have accepted; for those concerned, all that were invited.</summary>
+    [Id(10)]
+    public ImmutableArray<CentreConsent> Members { get; init; } = [];
+
+    /// <summary>The networks that coordinators removed from it. Only for its owner, and not in lists.</summary>
+    [Id(11)]
+    public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
+
+    /// <summary>Centres and members, the owner first. Only <see cref="Organisers"/> can see participants.</summary>
+    public ImmutableArray<CentreConsent> OrganisersAndMembers() => [.. Organisers.UnionBy(Members, it => it.Id)];
 }
 
 /// <summary>How many people attended, as counted by an organiser.</summary>

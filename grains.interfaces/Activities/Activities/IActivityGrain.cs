@@ -4,6 +4,7 @@ using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities;
@@ -268,6 +269,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("waitlist-journal")]
     Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(Caller by, SeatCursor? after, int limit, CancellationToken cancellation);
+
+    /// <summary>Removes its network for good. Page and participants stay. For leaders of the network's coordinators. Idempotent.</summary>
+    [Alias("remove-network")] Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command, NetworkRemoval removal, CancellationToken cancellation);
 }
 
 /// <summary>A cursor in the log of seat assignments.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
 
@@ -151,4 +152,8 @@ public sealed partial record Occurrence(
 
     /// <summary>Its position in the agenda.</summary>
     public AgendaCursor Cursor => new(Starts, Id);
+
+    /// <summary>The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.</summary>
+    public ImmutableArray<OrganisationId> Members() =>
+        [.. (Activity?.Members ?? []).Where(it => it.Consent is ConsentState.Owner or ConsentState.Accepted).Select(it => it.Id)];
 }

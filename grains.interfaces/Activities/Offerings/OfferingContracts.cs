@@ -118,6 +118,7 @@ public sealed partial record OfferingPlace(
 /// <param name="Checked">When somebody last checked all this. In a change, null keeps the current date.</param>
 /// <param name="MembersOf">The networks whose members alone see it; null for everybody.</param>
 /// <param name="Tags">Free tags, which lists can be filtered by.</param>
+/// <param name="ShownIn">The networks on whose pages and in whose agendas it appears. In a change, null keeps them.</param>
 [GenerateSerializer, Immutable, Alias("offering-facts")]
 public sealed partial record OfferingFacts(
     OfferingKind Kind,
@@ -133,7 +134,8 @@ public sealed partial record OfferingFacts(
     DateOnly? Checked = null,
     ImmutableArray<NetworkId>? MembersOf = null,
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
-    ImmutableArray<string>? Tags = null);
+    ImmutableArray<string>? Tags = null,
+    ImmutableArray<NetworkId>? ShownIn = null);
 
 /// <summary>How many people came on a day.</summary>
 /// <param name="Day">The day.</param>

@@ -1,6 +1,7 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Consents;
 
 namespace NetworkBackend.Activities;
 
@@ -35,6 +36,9 @@ internal sealed partial record Activity
 
         var (owner, profile) = (again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner), Facts!.Profile);
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
+        // Members agreed to this activity only, and so did a centre that lends its house to a member.
+        profile = profile with { Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)) };
+        profile = IsOfMember && profile.Location?.Centre is not null ? profile with { Place = null, Location = null } : profile;
         profile = owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
         return (new(
             owner, profile, Format, new(new(starts, null), new(end, null), null),

@@ -39,7 +39,7 @@ internal sealed partial record Activity
 
         facts = facts with { Meeting = meeting, IsUnlisted = activity.IsUnlisted, CertificateAfter = activity.CertificateAfter,
             Welcome = activity.Welcome, SignUpUntil = activity.SignUpUntil };
-        ActivityProposed proposed = new(activity.Owner, facts, activity.Format, seats, activity.Rules, now);
+        ActivityProposed proposed = new(activity.Owner, facts, activity.Format, seats, activity.Rules, now, context.IsOfMember ? true : null);
         Decision<ActivityEvent> decision = activity.Organisers.IsEmpty ? proposed
             : ImmutableArray.Create<ActivityEvent>(proposed, new OrganisersInvited([.. activity.Organisers.Distinct()]));
         return decision.Unless(CheckLimits(facts)).Then(events => With(events).Advance(by, activity.Then, now));
@@ -102,6 +102,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) => ForAnswering(by, centre) switch
     {
         { } refusal => refusal,
+        _ when revision == Revision && centre == Owner && HasUnreadRemoval => new RemovalSeen(),
         _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
         _ => Decision.AlreadySo,
     };
@@ -206,7 +207,7 @@ internal sealed partial record Activity
     private IEnumerable<OrganisationId> Sharers =>
         new[] { Seats.Physical, Seats.Digital }.OfType<Pool>().SelectMany(it => it.Plan.Shares).Select(it => it.Centre);
 
-    private ConsentState? ConsentOf(OrganisationId centre) => centre == Owner ? ConsentState.Owner : Others.Of(centre);
+    private ConsentState? ConsentOf(OrganisationId centre) => centre == Owner ? ConsentState.Owner : Others.Of(centre) ?? InvitedMembers.Of(centre);
 
     private Refusal? Stale(long? basedOn) => basedOn is { } revision && revision != Revision ? ActivityRefusals.Stale(Revision) : null;
 
@@ -276,6 +277,9 @@ internal sealed partial record Activity
 internal sealed record ActivityContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<OrganisationId> NotOrganisations, bool HasNetwork)
 {
     public static ActivityContext Nothing { get; } = new([], [], true);
+
+    /// <summary>True if the owner of a new activity is a member organisation.</summary>
+    public bool IsOfMember { get; init; }
 
     public Surroundings Surroundings { get; init; } = Surroundings.None;
 

@@ -118,7 +118,7 @@ internal sealed partial record Activity
 
     /// <summary>The organisers and the centres with a pending invitation.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Parties => Others.Parties.Prepend(Owner);
+    public IEnumerable<OrganisationId> Parties => Others.Parties.Prepend(Owner).Concat(InvitedMembers.Parties);
 
     /// <summary>True for callers who see more than the public: staff of the organisers and of invited centres.</summary>
     public bool Concerns(Caller by) => Phase != ActivityPhase.Unknown && Parties.Any(by.MayReadFor);
@@ -164,16 +164,22 @@ internal sealed partial record Activity
     {
         ActivityProposed it => None with
         {
-            Phase = ActivityPhase.Proposed, Owner = it.Owner, Facts = it.Facts, Format = it.Format, Rules = it.Rules, SharesUntil = it.Seats.SharesUntil,
+            Phase = ActivityPhase.Proposed, Owner = it.Owner,
+            IsOfMember = it.OfMember is true, Facts = it.Facts, Format = it.Format, Rules = it.Rules, SharesUntil = it.Seats.SharesUntil,
             Seats = Seats.None.Planned(it.Seats.Physical, it.Seats.Digital), Created = it.At, Changed = it.At, Revision = 1,
         },
         ActivityChanged it => (Revised(it.At) with
         {
             Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
+            InvitedMembers = MembersWith(it.Facts.Profile),
             TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
             History = HistoryAfter(it.Facts.Times, it.Facts.Programme, it.At),
         }).Announced(it.At),
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
+        MembersInvited it => this with { InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true), Revision = Revision + 1 },
+        MemberAnswered it => After(it),
+        ActivityNetworkRemoved it => After(it),
+        RemovalSeen => this with { HasUnreadRemoval = false },
         OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
         OrganiserDeclined it => Answered(it.Centre, ConsentState.Declined),
         OrganiserWithdrew it => Answered(it.Centre, ConsentState.Withdrawn),
@@ -202,7 +208,7 @@ internal sealed partial record Activity
             ReasonHash = it.ReasonHash,
             Shapes = Shapes is [.. var earlier, var last] ? [.. earlier, last with { ReasonHash = it.ReasonHash }] : Shapes,
         },
-        ActivityRedacted => this with { Redactions = Redactions + 1 },
+        ActivityRedacted => this with { Redactions = Redactions + 1, Removals = [.. Removals.Select(it => it with { Reason = null })] },
         ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
         SeatsPlanned it => Revised(it.At) with { Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital), SharesUntil = it.Seats.SharesUntil },
         SharesReleased =>

@@ -7,9 +7,11 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -52,6 +54,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         OrganiserAccepted it => $"accepted for {it.Centre} to co-organise the activity {id}",
         OrganiserDeclined it => $"declined for {it.Centre} to co-organise the activity {id}",
         OrganiserWithdrew it => $"withdrew {it.Centre} as organiser of the activity {id}",
+        MembersInvited it => $"invited {Actor.And(it.Members)} to co-organise the activity {id} as partners",
+        MemberAnswered { Consent: ConsentState.Accepted } it => Act(id, new OrganiserAccepted(it.Member)),
+        MemberAnswered { Consent: ConsentState.Declined } it => Act(id, new OrganiserDeclined(it.Member)),
+        MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
+        ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
+        RemovalSeen => $"read why the activity {id} was removed from its network",
         DatesOffered => $"offered dates for the activity {id}",
         DatesAnswered it => $"answered for {it.Centre} about the dates of the activity {id}",
         ActivityConfirmed => $"confirmed the activity {id}",
@@ -106,6 +114,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
         Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown or PrivateLinkReplaced => happened.After.Organisers,
         ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
+        MemberAnswered it => happened.After.Parties.Union([it.Member]),
+        ActivityNetworkRemoved => [happened.After.Owner],
         _ => happened.After.Parties,
     };
 
@@ -139,7 +149,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         Dated = of.Times.Starts,
         Known = of.Created,
         Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(of.Facts)))],
-        Centres = [.. of.Organisers],
+        Centres = [.. of.Centres],
+        Members = [.. of.MemberConsents.Members],
         Networks = profile.Network is { } network ? [network] : [],
         Topics = profile.Topics,
         Tags = profile.Tags ?? [],
@@ -168,6 +179,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReshaped => "activity.reshaped",
             ActivityChanged or ActivityReasonCorrected or SeatsPlanned or SharesReleased or OrganiserAccepted or OrganiserWithdrew => "activity.changed",
             ScheduleChanged => "activity.changed",
+            MemberAnswered or ActivityNetworkRemoved => "activity.changed",
             _ when it.Before.State != it.After.State => "activity.changed",
             _ => null,
         };

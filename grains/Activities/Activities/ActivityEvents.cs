@@ -36,6 +36,10 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(ParticipantsNotified), "activity.participants_notified")]
 [JsonDerivedType(typeof(ParticipantContacted), "activity.participant_contacted")]
 [JsonDerivedType(typeof(RepeatsConverted), "activity.repeats_converted")]
+[JsonDerivedType(typeof(MembersInvited), "activity.members_invited")]
+[JsonDerivedType(typeof(MemberAnswered), "activity.member_answered")]
+[JsonDerivedType(typeof(ActivityNetworkRemoved), "activity.network_removed")]
+[JsonDerivedType(typeof(RemovalSeen), "activity.removal_seen")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -44,8 +48,10 @@ internal abstract record ActivityEvent;
 /// <param name="Seats">The seat pools.</param>
 /// <param name="Rules">The rules for giving seats.</param>
 /// <param name="At">The time of the proposal.</param>
+/// <param name="OfMember">True if the owner is a member organisation.</param>
 internal sealed record ActivityProposed(
-    OrganisationId Owner, ActivityFacts Facts, ActivityFormat Format, PlannedSeats Seats, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
+    OrganisationId Owner, ActivityFacts Facts, ActivityFormat Format, PlannedSeats Seats, SeatRules Rules, DateTimeOffset At,
+    bool? OfMember = null) : ActivityEvent;
 
 /// <summary>The description was changed. The time can change here only until the activity is public.</summary>
 internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;

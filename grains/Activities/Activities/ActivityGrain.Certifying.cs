@@ -42,7 +42,7 @@ internal sealed partial class ActivityGrain
 
         Certificate certificate = new(
             of.Facts!, isOfGroup ? registration with { Party = 1 } : registration, isOfGroup ? companion! : name,
-            await GrainFactory.NamesOf(of.Organisers, cancellation)) { Language = who.Language };
+            await GrainFactory.NamesOf(of.NamedOrganisers, cancellation)) { Language = who.Language };
         return await ActivityFiles.Of(certificate.Sheet, format, cancellation);
     }
 }

@@ -39,13 +39,24 @@ internal sealed partial class ActivityGrain(
             Profile = activity.Profile with { Picture = PictureOf(activity.Profile.Picture), Questions = activity.Profile.QuestionsAfter(null) },
         };
         var context = await ContextFor(activity.Profile, [.. activity.Organisers, activity.Owner], activity.Programme, cancellation);
+        var members = await GrainFactory.MembersAmong([activity.Owner, .. activity.InviteMembers], cancellation);
+        context = context with { NotCentres = context.NotCentres.RemoveAll(it => it == activity.Owner && members.Contains(it)) };
+        context = context with { IsOfMember = members.Contains(activity.Owner) };
+        var open = context.IsOfMember ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
         var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
         var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
         var outcome = await UnlessClosed(
             command, [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)],
-            it => alt.AddTo(it.Propose(command.By, activity, context, Clock.Now()).Unless(noHouse), Clock.Now()), cancellation);
+            Decide, cancellation);
         await alt.Announce(outcome.Succeeded);
         return outcome;
+
+        Decision<ActivityEvent> Decide(Activity none)
+        {
+            var decision = none.Propose(command.By, activity, context, Clock.Now()).Unless(noHouse);
+            decision = none.Inviting(decision, activity.InviteMembers, members);
+            return alt.AddTo(none.WithinNetwork(decision, command.By, open), Clock.Now());
+        }
     }
 
     public async Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation)
@@ -92,6 +103,8 @@ internal sealed partial class ActivityGrain(
         var context = await ContextFor(change.ProfileFrom(now), change.Organisers ?? [], change.Programme ?? [], cancellation);
         context = context with { Surroundings = await CurrentSurroundings(cancellation) };
         var noHouse = await MissingHouse(change.ProfileFrom(now)?.Location, cancellation);
+        var members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation);
+        var open = await OpenNetworks(cancellation);
         OrganisationId[] beginning = change.Then == ActivityStep.None ? [] : [.. Journal.Durable.State.Organisers];
         var closed = await GrainFactory.ClosedAmong(
             [.. beginning, .. change.Organisers ?? [], .. (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id)], command.By, cancellation);
@@ -108,13 +121,15 @@ internal sealed partial class ActivityGrain(
                 .WithoutClosed(activity.Change(command.By, basedOn, change, context, Clock.Now()), [.. closed.Intersect(beginning)])
                 .UnlessClosed(closed, activity.Joining)
                 .Unless(noHouse);
+            decision = activity.Inviting(decision, change.InviteMembers, members);
+            decision = activity.WithinNetwork(decision, command.By, open);
             decision = activity.WithNotices(decision, command.By, context.Surroundings, Clock.Now(), change.IsPlaceCorrection);
             return alt.AddTo(decision, Clock.Now());
         }
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        UnlessClosed(command, [centre], it => it.Accept(command.By, centre), cancellation);
+        UnlessClosed(command, [centre], it => it.AsMember(it.Accept(command.By, centre), centre, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> Acknowledge(Command command, OrganisationId centre, long revision, CancellationToken cancellation) =>
         Shown(command, it => it.Acknowledge(command.By, centre, revision), AppendExtras.None, cancellation);
@@ -133,7 +148,8 @@ internal sealed partial class ActivityGrain(
     {
         var surroundings = await CurrentSurroundings(cancellation);
         return await Shown(
-            command, it => it.WithNotices(it.Leave(command.By, centre), command.By, surroundings, Clock.Now()), AppendExtras.None, cancellation);
+            command, it => it.WithNotices(it.AsMember(it.Leave(command.By, centre), centre, Clock.Now()), command.By, surroundings, Clock.Now()),
+            AppendExtras.None, cancellation);
     }
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
@@ -174,6 +190,7 @@ internal sealed partial class ActivityGrain(
             var reshaped = activity.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now(), surroundings)
                 .UnlessClosed(closed, activity.Joining)
                 .Unless(noHouse);
+            reshaped = activity.WithinNetwork(reshaped, command.By, open: []);
             return activity.WithNotices(reshaped, command.By, surroundings, Clock.Now());
         }
 
@@ -267,7 +284,9 @@ internal sealed partial class ActivityGrain(
     private async Task<Outcome<ActivityView>> Begin(Command command, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
     {
         var closed = await GrainFactory.ClosedAmong(Journal.Durable.State.Organisers, command.By, cancellation);
-        return await Shown(command, it => it.WithoutClosed(decide(it), closed).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
+        var open = await OpenNetworks(cancellation);
+        Decision<ActivityEvent> Decide(Activity activity) => activity.WithinNetwork(decide(activity), command.By, open);
+        return await Shown(command, it => it.WithoutClosed(Decide(it), closed).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
     }
 
     /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>

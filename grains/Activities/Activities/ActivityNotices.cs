@@ -1,5 +1,6 @@
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -16,8 +17,10 @@ internal static class ActivityNotices
         {
             OrganisersInvited invited => Notify("activity.invited", invited.Centres),
             OrganiserAccepted answer => Notify("activity.accepted", it.After.Organisers.Where(centre => centre != answer.Centre)),
-            OrganiserDeclined => Notify("activity.declined", it.After.Organisers),
-            OrganiserWithdrew => Notify("activity.left", it.After.Organisers),
+            MembersInvited invited => Notify("activity.invited", invited.Members),
+            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", it.After.Organisers),
+            OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify("activity.declined", it.After.Organisers),
+            OrganiserWithdrew or MemberAnswered => Notify("activity.left", it.After.Organisers),
             ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),
             ActivityReshaped or ScheduleChanged => Notify("activity.reshaped", it.After.Parties),
             _ => [],

@@ -25,7 +25,8 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
     {
         OrganisationId owner = new(row.Text("owner"));
         var (facts, others) = (JournalJson.Read<ActivityFacts>(row.Text("facts")), JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
-        var isFull = by.MayReadFor(owner) || others.Parties.Any(by.MayReadFor);
+        var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
+        var isFull = by.MayReadFor(owner) || others.Parties.Concat(members.Parties).Any(by.MayReadFor);
         return new(
             Id: new(row.Text("id")),
             Revision: (int)row.Long("revision"),
@@ -47,6 +48,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Dated: ActivityRows.Dated(facts.Times),
             IsFull: isFull)
         {
+            Members = members.Visible(isFull),
             IsUnlisted = facts.IsUnlisted,
             CertificateAfter = facts.CertificateAfter,
             Days = PlannedDays.Of(facts.Times, facts.Programme),
@@ -67,7 +69,7 @@ internal sealed class ActivityListQuery
 {
     /// <summary>What <see cref="ActivityQueries.View"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
     public const string Columns = """
-        a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others,
+        a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.members AS members,
         a.pools AS pools, a.history AS history, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason
         """;
 
@@ -76,7 +78,7 @@ internal sealed class ActivityListQuery
     public ActivityListQuery(Caller by, ActivityFilter filter, ImmutableArray<Criterion> selected, ActivityCursor? beyond, int limit)
     {
         var (order, isBeyond) = filter.IsSoonestFirst ? ("ASC", ">") : ("DESC", "<");
-        var centres = filter.Centre is { } centre ? [centre] : filter.Selection.Centres;
+        var centres = filter.Centre is { } centre ? [centre] : filter.Selection.Centres.AddRange(filter.Selection.Members);
         var seesMore = by.IsOperator || (!centres.IsEmpty && centres.All(by.MayReadFor));
         Criterion[] labels =
         [
@@ -92,12 +94,17 @@ internal sealed class ActivityListQuery
             var row = i == 0 ? 'l' : 'm';
             var kind = (seesMore, label.Kind) switch
             {
-                (true, Criterion.Centre) => "any.party",
+                (true, Criterion.Centre or Criterion.Member) => "any.party",
                 (true, _) => $"any.{label.Kind}",
                 _ => label.Kind,
             };
             var has = $"{row}.kind = {where.Value(kind)} AND {label.In($"{row}.value", where)}";
             where.Add(i == 0 ? has : $"EXISTS (SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND {has})");
+        }
+
+        if (!seesMore && !labels.Any(it => it.AdmitsMembers))
+        {
+            where.Add($"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{Criterion.Centre}' LIMIT 1) IS NOT NULL");
         }
 
         where.When("l.dated >=", filter.From ?? filter.Selection.From);

@@ -188,7 +188,7 @@ internal static class ActivityRefusals
         $"Partners and speakers' organisations must be registered centres or members. These are neither: {ids}.");
 
     public static Refusal NotCentres(string ids) => new(
-        RefusalKind.Invalid, "activity.not_a_centre", $"Only centres can arrange activities. These are not centres: {ids}.");
+        RefusalKind.Invalid, "activity.not_a_centre", $"`organisers` takes centres, `inviteMembers` members, and `owner` either. These are not centres: {ids}.");
 
     public static Refusal NoSuchNetwork { get; } = new(
         RefusalKind.Invalid, "activity.no_such_network", "No network has this id. `/v1/networks` lists the networks.");

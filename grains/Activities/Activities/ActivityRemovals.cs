@@ -14,6 +14,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string Unlisted = "unlisted";
     private const string OrganiserLeft = "organiser-left";
     private const string PartnerRemoved = "partner-removed";
+    private const string RemovedByNetwork = "removed-by-network";
     private const string DoorLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
@@ -33,6 +34,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. Removal.Regained(OrganiserLeft, before.Others.Accepted, after.Others.Accepted),
             .. Removal.OfList(PartnerRemoved, before.Facts.Profile.Partners.Select(NameOf), after.Facts.Profile.Partners.Select(NameOf)),
             .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
+            .. Removal.Lost(RemovedByNetwork, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
             .. cancellations,
         ];
     }
@@ -48,6 +50,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.Leave(Caller.System, new(removal.Subject)),
+            RemovedByNetwork => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
             _ => ContactRemovals.Repeat(state, removal, context),

@@ -1,6 +1,7 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
@@ -11,10 +12,13 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
     public const string UnawareLabel = "unaware";
 
+    /// <summary>The owner has not read why its network was removed.</summary>
+    public const string RemovalLabel = "removal";
+
     /// <summary>The kind of the label that names the centre in whose house it is.</summary>
     public const string HouseLabel = "house";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) => [Row(happened), .. Labels(happened)];
+    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) => [Row(happened), .. Members(happened), .. Labels(happened)];
 
     /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
     public static IEnumerable<Statement> Notices(AppliedEvent<Activity, ActivityEvent> happened)
@@ -97,11 +101,17 @@ internal static class ActivityRows
         var dated = Dated(of.Times);
         return
         [
-            .. of.IsListed ? labels.Concat(of.Organisers.Select(it => (Kind: "centre", it.Value))).Select(it => (it.Kind, it.Value, dated))
+            .. of.IsListed ? labels.Concat(of.Centres.Select(it => (Kind: "centre", it.Value))).Select(it => (it.Kind, it.Value, dated))
                 : of.IsPublic ? of.Organisers.Select(it => ("unlisted", it.Value, dated)) : [],
             .. labels.Concat(of.Parties.Select(it => (Kind: "party", it.Value))).Select(it => ($"any.{it.Kind}", it.Value, dated)),
             .. of.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
+            .. of.IsListed ? of.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated)) : [],
+            .. of.HasUnreadRemoval ? new[] { (RemovalLabel, of.Owner.Value, dated) } : [],
             .. of.Unaware.Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
+
+    private static IEnumerable<Statement> Members(AppliedEvent<Activity, ActivityEvent> happened) =>
+        happened.Before.MemberConsents.SequenceEqual(happened.After.MemberConsents) ? []
+        : [Statement.Of($"UPDATE activity_row SET members = {JournalJson.Write(happened.After.MemberConsents)} WHERE id = {happened.Id}")];
 }

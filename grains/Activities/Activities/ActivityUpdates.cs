@@ -34,6 +34,12 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
         }
 
         var update = grains.Update(ActivityAnnouncement.IdFor(id, of.TimesUnlisted));
+        foreach (var removal in of.Removals)
+        {
+            // Refused if the announcement never had the network, which leaves nothing to do.
+            await update.RemoveNetwork(Step($"remove-{removal.Network}"), removal with { Reason = null }, CancellationToken.None);
+        }
+
         if (await Draft(id, stream, of, update) is not { State: not UpdateState.Withdrawn } there)
         {
             LeftAlone(id);
@@ -41,7 +47,7 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
         }
 
         var refusing = earlier.SelectMany(it => it.Centres).Where(it => it.Consent == ConsentState.Withdrawn).Select(it => it.Id).Except(announcement.Joined);
-        var others = of.Organisers.Skip(1).Except(refusing).ToImmutableArray();
+        var others = of.NamedOrganisers.Skip(1).Except(refusing).ToImmutableArray();
         var consents = there.Centres.ToImmutableDictionary(it => it.Id, it => it.Consent);
         foreach (var centre in announcement.Left.Except(others).Where(it => consents.GetValueOrDefault(it) == ConsentState.Accepted))
         {
@@ -50,8 +56,11 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
 
         var content = await Content(of, stream, there.Content.Networks);
         ImmutableArray<string> tags = [.. content.Tags.Union(there.Content.Tags.Except(announcement.Untagged ?? [])).Take(UpdateContentLimits.TagsItems)];
-        UpdateChange change = new(content.Texts, content.Topics, tags, content.Networks, [.. others.Where(it => !consents.ContainsKey(it))])
+        var networks = content.Networks.RemoveRange(there.Removals.Select(it => it.Network));
+        var unasked = others.RemoveAll(consents.ContainsKey);
+        UpdateChange change = new(content.Texts, content.Topics, tags, networks, [.. unasked.Intersect(of.Centres)])
         {
+            InviteMembers = [.. unasked.Except(of.Centres)],
             Kind = UpdateChangeKind.Automatic, ErasesEarlier = announcement.ErasesEarlier,
         };
         Check(id, await Revise(update, Step("revise"), change));
@@ -136,7 +145,7 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     {
         var reason = of is { Reshaping: not null, ReasonHash: { } hash }
             ? (await store.ReadTexts(stream, [hash], CancellationToken.None)).GetValueOrDefault(hash)?.Body : null;
-        var organisers = await grains.NamesOf(of.Organisers, CancellationToken.None);
+        var organisers = await grains.NamesOf(of.NamedOrganisers, CancellationToken.None);
         var house = of.Facts!.Profile.Location?.Centre is { } centre ? (await grains.NamesOf([centre], CancellationToken.None))[0] : null;
         return new([ActivityAnnouncement.Of(of, organisers, reason, house)], [.. of.Facts.Profile.Topics.Distinct()],
             of.Facts.Profile.Tags ?? [], await Networks(of, had));
@@ -145,7 +154,7 @@ internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore 
     /// <summary>The activity's network, if the update is already published there or the owner may publish there.</summary>
     private async Task<ImmutableArray<NetworkId>> Networks(Activity of, ImmutableArray<NetworkId> had) =>
         of.Facts!.Profile.Network is { } network
-            && (had.Contains(network)
+            && (had.Contains(network) || of.IsOfMember
                 || await grains.NetworkQueries.Standings([network], of.Owner, CancellationToken.None) is [{ Exists: true, IsClosed: false, IsMember: true }])
             ? [network]
             : [];

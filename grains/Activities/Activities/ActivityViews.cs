@@ -36,6 +36,8 @@ internal static class ActivityViews
     {
         Dates = of.Concerns(by) && !of.IsPublic ? of.Dates : [],
         Meeting = of.Organisers.Any(by.MayReadFor) ? of.Facts.Meeting : null,
+        Members = of.MemberConsents.Visible(of.Concerns(by)),
+        Removals = by.MayReadFor(of.Owner) ? of.Removals : [],
         IsUnlisted = of.Facts.IsUnlisted,
         CertificateAfter = of.CertificateAfter,
         Days = of.Days,

@@ -29,9 +29,9 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
             return null;
         }
 
-        OrganisationId[] was = before.IsAnnounced ? [.. before.Organisers] : [after.Owner];
+        OrganisationId[] was = before.IsAnnounced ? [.. before.NamedOrganisers] : [after.Owner];
         var untagged = (before.Facts?.Profile.Tags ?? []).RemoveRange(after.Facts!.Profile.Tags ?? []);
-        AnnounceActivity announcement = new([.. after.Organisers.Except(was)], [.. was.Except(after.Organisers)])
+        AnnounceActivity announcement = new([.. after.NamedOrganisers.Except(was)], [.. was.Except(after.NamedOrganisers)])
         {
             ErasesEarlier = erases, Untagged = untagged.IsEmpty ? null : untagged,
         };

@@ -14,8 +14,8 @@ internal static class AttendanceRows
 
     public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> it)
     {
-        OrganisationId[] organisers = it.After.Phase >= ActivityPhase.Held ? [.. it.After.Organisers] : [];
-        var had = it.Before.Phase >= ActivityPhase.Held ? it.Before.Organisers : [];
+        OrganisationId[] organisers = it.After.Phase >= ActivityPhase.Held ? [.. it.After.Centres] : [];
+        var had = it.Before.Phase >= ActivityPhase.Held ? it.Before.Centres : [];
         return !organisers.SequenceEqual(had)
             ? [Statement.Of($"DELETE FROM attendance WHERE activity = {it.Id}"),
             .. organisers.Select(centre => Row(it.Id, it.After, centre, organisers.Length > 1))]

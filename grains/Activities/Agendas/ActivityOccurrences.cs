@@ -73,6 +73,9 @@ internal sealed class PlacedActivity
 
     /// <summary>True if it is in a house, and its own line has that house's address.</summary>
     public bool HasAddressOf(House? house) => house is not null && Place.House == house.Id && Premises.HasAddress(house, Place.Venue);
+
+    /// <summary>False if only member organisations stand behind it.</summary>
+    public bool HasCentre => Centres.Length > 1 || View.Members.All(it => it.Id != View.Owner);
 }
 
 /// <summary>One day of an activity's programme, or the whole activity.</summary>

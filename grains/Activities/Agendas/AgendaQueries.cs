@@ -29,7 +29,7 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
         return
         [
             .. (await copy.Current(cancellation)).Activities
-                .Where(it => it.Ends > now && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
+                .Where(it => it.HasCentre && it.Ends > now && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
                 .Select(it => it.View.Profile.Place).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal),
         ];
     }

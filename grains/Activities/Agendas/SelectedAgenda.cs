@@ -113,6 +113,7 @@ internal sealed class SelectedAgenda(
     [
         .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
             .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
+            .Where(activity => activity.HasCentre || criteria.Any(it => it.AdmitsMembers))
             .Where(activity => criteria.All(it => Meets(activity, it)))
             .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)

@@ -40,7 +40,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
 
         return where.Of(
             $"""
-            SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.facts AS facts
+            SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.members AS members, a.facts AS facts
             FROM {from} JOIN activity_row a ON a.id = r.activity AND a.state = 'reported'
             WHERE {where} ORDER BY {by}.dated DESC, {by}.activity DESC LIMIT {where.Value((long)limit)}
             """);
@@ -50,13 +50,14 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
     {
         var (profile, others) = (
             JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile, JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
+        var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         return new(
             Activity: new(row.Text("activity")),
             Title: profile.Title,
             Kind: profile.Kind,
             Series: profile.Series,
             Network: profile.Network,
-            Organisers: [new(row.Text("owner")), .. others.Accepted],
+            Organisers: [.. others.Accepted.Prepend(new(row.Text("owner"))).Except(members.Members)],
             Dated: row.Time("dated"),
             Answered: (int)row.Long("answered"),
             Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts")));

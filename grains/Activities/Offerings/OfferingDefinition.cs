@@ -91,6 +91,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         Kind = ThingKind.Offering,
         Texts = [.. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, null, null))],
         Centres = [of.Owner],
+        Networks = facts.ShownIn ?? [],
         Topics = facts.Topics,
         Tags = facts.Tags ?? [],
         Readers = of.IsPublic ? [SearchLabels.Public] : [.. of.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(of.Owner)],

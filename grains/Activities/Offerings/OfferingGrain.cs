@@ -163,6 +163,14 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         }
 
         var stored = await Seen(command.By, cancellation);
+        var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
+        var added = shownIn.RemoveRange(stored?.ShownIn ?? []);
+        if (!added.IsEmpty && added.Except(await GrainFactory.NetworkQueries.OpenTo(owner, cancellation)).Any())
+        {
+            return OfferingRefusals.NotAMember;
+        }
+
+        facts = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn };
         var sent = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
         var houses = sent.Location?.Centre is { } centre ? await agenda.Houses([centre.Value], cancellation) : [];
         var place = OfferingPlaces.Settle(sent, stored?.Place, houses.FirstOrDefault());

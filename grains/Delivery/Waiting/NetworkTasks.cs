@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -16,6 +18,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     [
         .. await Memberships(organisation, cancellation),
         .. await RemovedUpdates(staff, organisation, cancellation),
+        .. await RemovedActivities(organisation, cancellation),
     ];
 
     private async Task<IEnumerable<WaitingTask>> Memberships(OrganisationId organisation, CancellationToken cancellation)
@@ -63,4 +66,16 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
                from text in update.Content.Texts.Take(1)
                select new WaitingTask(WaitingTypes.NetworkRemoved, text.Title, Update: update.Id);
     }
+
+    private Task<ImmutableArray<WaitingTask>> RemovedActivities(OrganisationId owner, CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT a.id AS id, a.facts AS facts, a.revision AS revision FROM activity_label l JOIN activity_row a ON a.id = l.activity
+        WHERE l.kind = {ActivityRows.RemovalLabel} AND l.value = {owner.Value} ORDER BY l.dated DESC LIMIT {MostRemovals}
+        """,
+        row => new WaitingTask(
+            WaitingTypes.NetworkRemoved,
+            JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile.Title,
+            Activity: new ActivityId(row.Text("id")),
+            Version: row.Long("revision")),
+        cancellation);
 }

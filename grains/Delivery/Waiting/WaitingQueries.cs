@@ -162,7 +162,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         return
         [
             .. from it in ahead
-               where it.Organisers.Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
+               where it.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
                select new WaitingTask(WaitingTypes.Invitation, it.Profile.Title, it.Starts,
                    Activity: it.Id)
                {

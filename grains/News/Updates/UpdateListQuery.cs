@@ -157,9 +157,10 @@ internal sealed class UpdateListQuery
     private void RequireCentre(OrganisationId? caller)
     {
         var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.Value(own.Value)})" : "";
+        // With EXISTS, PostgreSQL would read every member to build a hash table.
         _where.Add($"""
-            (NOT EXISTS (SELECT 1 FROM member_row o WHERE o.id = u.owner)
-                OR EXISTS (SELECT 1 FROM update_label b WHERE b.update_id = u.id AND (b.kind = 'centre' {orParty})))
+            ((SELECT 1 FROM member_row o WHERE o.id = u.owner) IS NULL
+                OR (SELECT 1 FROM update_label b WHERE b.update_id = u.id AND (b.kind = 'centre' {orParty}) LIMIT 1) IS NOT NULL)
             """);
     }
 }

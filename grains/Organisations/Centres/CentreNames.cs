@@ -10,15 +10,15 @@ internal static class CentreNames
 
     extension(IGrainFactory grains)
     {
-        /// <summary>The names of centres, in the given order. An unknown centre is represented by its id.</summary>
+        /// <summary>The names of organisations, in the given order. An unknown one is represented by its id.</summary>
         public Task<ImmutableArray<string>> NamesOf(IEnumerable<OrganisationId> centres, CancellationToken cancellation) =>
-            InTurn(centres, async it => await grains.NameOf(it, cancellation) ?? it.Value);
+            InTurn(centres, async it => await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value);
 
         /// <summary>The names of centres and members. An unknown organisation is represented by its id.</summary>
         public async Task<ImmutableDictionary<OrganisationId, string>> NamesOfAny(IEnumerable<OrganisationId> organisations, CancellationToken cancellation)
         {
             OrganisationId[] all = [.. organisations.Distinct()];
-            var names = await InTurn(all, async it => await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value);
+            var names = await grains.NamesOf(all, cancellation);
             return all.Zip(names).ToImmutableDictionary(it => it.First, it => it.Second);
         }
 

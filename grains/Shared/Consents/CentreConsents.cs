@@ -34,6 +34,10 @@ internal static class CentreConsents
             .. others.Where(it => it.Id != owner && (isFull || it.Consent == ConsentState.Accepted)),
         ];
 
+        /// <summary>Outsiders see only who stands behind it.</summary>
+        public ImmutableArray<CentreConsent> Visible(bool isFull) =>
+            others.RemoveAll(it => !isFull && it.Consent is not (ConsentState.Owner or ConsentState.Accepted));
+
         /// <summary>For rows and views, which take an owner that is not listed for a centre.</summary>
         public ImmutableArray<CentreConsent> WithOwner(OrganisationId owner, bool isMember) =>
             isMember ? [new(owner, ConsentState.Owner) { IsMember = true }, .. others] : others;

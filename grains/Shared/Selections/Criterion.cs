@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Selections;
@@ -46,6 +47,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     public bool IsMetBy(OfferingView offering) => Kind switch
     {
         Centre => Values.Contains(offering.Owner.Value),
+        Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
         Topic => offering.Facts.Topics.Any(Values.Contains),
         ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())),
         Tag => HasAny(offering.Facts.Tags),
@@ -57,6 +59,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     /// <param name="centres">The centres that organise it.</param>
     public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) => Kind switch
     {
+        Member => activity.Members.Members.Any(it => Values.Contains(it.Value)),
         Centre => centres.Any(it => Values.Contains(it.Value)),
         Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
         Topic => activity.Profile.Topics.Any(Values.Contains),

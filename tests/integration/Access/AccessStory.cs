@@ -60,7 +60,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var (participant, left, key) = await Activity();
         await Corrected();
         await Others();
-        Callers = [.. await Everybody(participant, left, key), .. await WithLinks(), .. await Former()];
+        Callers = [.. await Everybody(participant, left, key), .. await WithLinks(), .. await Former(), .. await Members()];
         await gateway.Begin($"/v1/activities/{names["activity"]}");
         (await gateway.Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)).IsStatus(200);
     }

@@ -39,7 +39,7 @@ public sealed class MakingTheDemoLink
         Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
         var codes = (await silo.Get<DemoLeader>().Link(none))!.Split('.');
         var targets = await Task.WhenAll(codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none)));
-        Assert.Equal(["eksempel-mjosa", "eksempel-lagen"], targets.Select(it => $"{it.Value!.Organisation}"));
+        Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], targets.Select(it => $"{it.Value!.Organisation}"));
 
         Assert.True((await person.Erase(ByOperator("erase"), none)).Succeeded);
         Assert.Null(await silo.Get<DemoLeader>().Link(none));

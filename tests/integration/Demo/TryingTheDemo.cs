@@ -52,6 +52,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await PublishesTogether(newcomer);
         await SignsTogether(newcomer);
         await OrganisesTogether(newcomer);
+        await PostsAsAMunicipality(newcomer);
         await IsNoOperator(newcomer);
     }
 
@@ -154,6 +155,17 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Vaffeldag");
         await newcomer.Press("Ja, vi er med og arrangerer");
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vaffeldag"));
+    }
+
+    private static async Task PostsAsAMunicipality(Visitor newcomer)
+    {
+        await newcomer.Follow("Kommunen");
+        await newcomer.Follow("Eksempelnettverket");
+        await newcomer.Follow("Skriv en sak");
+        await newcomer.Press("Publiser", ("tittel-nb", "Hilsen fra rådhuset"), ("tekst-nb", "Velkommen."));
+        await newcomer.Follow("Mjøsa");
+        await newcomer.Follow("Driv et nettverk.");
+        Assert.Contains("Hilsen fra rådhuset", newcomer.Text, StringComparison.Ordinal);
     }
 
     private async Task IsNoOperator(Visitor newcomer)

@@ -51,6 +51,6 @@ public class GettingHelp(RunningGateway gateway)
 
         await partner.Follow("Hjelp");
 
-        Assert.Equal(["oppgaver", "saker", "nettverk", "svar", "kolleger", "meg"], partner.Page.QuerySelectorAll("section").Select(it => it.Id));
+        Assert.Equal(["oppgaver", "saker", "aktiviteter", "nettverk", "svar", "kolleger", "meg"], partner.Page.QuerySelectorAll("section").Select(it => it.Id));
     }
 }

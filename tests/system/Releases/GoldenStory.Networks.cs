@@ -19,5 +19,23 @@ internal sealed partial class GoldenStory
             publish = true,
         });
         await Send(HttpMethod.Post, $"/v1/networks/knutepunkt/updates/{update}/remove", new { reason = "Lokalt" });
+
+        var activity = await Id(HttpMethod.Post, "/v1/activities", new
+        {
+            owner = "kbt",
+            network = "medlemmenes",
+            kind = "seminar",
+            title = "Med laget",
+            format = "digital",
+            period = "2020-01",
+            pools = new { digital = new { } },
+            inviteMembers = new[] { "laget" },
+        });
+        await Send(HttpMethod.Post, $"/v1/activities/{activity}/organisers/laget/accept");
+        await Send(HttpMethod.Post, $"/v1/activities/{activity}/confirm");
+        await Send(HttpMethod.Post, $"{Path}/activities/{activity}/remove", new { reason = "Feil nettverk" });
+        using var staff = await AtTheDesk("Liv Nordmann", "editor");
+        await staff.Open("/desk/kbt");
+        await staff.Press(staff.Page.QuerySelector($"[action*='{activity}'] [value=lest]")!.TextContent);
     }
 }

@@ -19,7 +19,7 @@ public class ReadingADemoFile
             .. demo.Consultations!.Where(it => it.Deadline is null).SelectMany(it => it.Centres),
         ];
 
-        Assert.Equal(demo.Centres.Where(it => it.Example).Select(it => it.Id).ToHashSet(), [.. inExamples]);
+        Assert.Equal(demo.Examples.ToHashSet(), [.. inExamples]);
         Assert.All(demo.Centres, it => Assert.Equal(it.Example, it.Name.StartsWith("Eksempel", StringComparison.Ordinal)));
         Assert.All(demo.Updates.Where(it => inExamples.Contains(it.Owner)), it => Assert.NotNull(it.English));
         Assert.Equal("Samling", demo.Marked("sagatun", "Samling"));

@@ -4,10 +4,12 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Pictures;
@@ -28,6 +30,9 @@ public sealed record ActivityFormModel(
 {
     /// <summary>True if a task has led here to complete the form.</summary>
     public bool IsAsked { get; init; }
+
+    /// <summary>The networks that it can name.</summary>
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 }
 
 /// <summary>The model of the form that changes an activity's format or schedule.</summary>
@@ -81,7 +86,9 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
-        await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
+        request.At.IsMember && (await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)).IsEmpty
+            ? await renderer.Desk<NoOpenNetworkPage>(request.At)
+            : await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
 
     private async Task<DeskResponse> ShowUnclear(DeskRequest request, CancellationToken cancellation) =>
         await renderer.Desk<UnclearPage>(request.At, await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation));
@@ -89,11 +96,14 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<ActivityFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
         var activity = await Find(request, cancellation);
-        var form = ActivityForm.Of(request, activity).AddEach(await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation));
+        var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
+        var networks = await NetworkChoice.Load(request, activity?.Owner ?? request.Organisation, stored, cancellation);
+        var form = ActivityForm.Of(request, activity, networks).AddEach(await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation));
         return activity is null && request.Values.ContainsKey("id") ? null
             : new(activity, form, [.. StartingAgain.Elsewhere(request)], IsCourse: request.Query.ContainsKey("ganger"))
             {
                 IsAsked = request.Query.ContainsKey("rett"),
+                Networks = networks,
             };
     }
 
@@ -112,6 +122,8 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         var profile = model.Form.Bind(request) with { Picture = edit.Picture };
+        var invited = request.Centres("spor").AddRange(request.Members("spor"));
+        profile = profile with { Network = profile.Network ?? model.Networks.ForJoint(request, invited) };
         if (activity is not null && await AskBeforeTelling(edit, activity, ChangeIn(edit, activity, profile, programme), cancellation) is { } question)
         {
             return question;
@@ -151,6 +163,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             : new(seats, format == ActivityFormat.Hybrid ? PoolPlan.Unlimited : null, null);
         NewActivity once = new(request.Organisation, profile, format, TimeIn(request, null), programme, request.Centres("spor"), plan, SeatRules.Usual)
         {
+            InviteMembers = request.Members("spor"),
             Meeting = request.Address("mote"),
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             CertificateAfter = request.Number("bevis"),
@@ -175,6 +188,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             profile with { Picture = profile.Picture ?? new PictureId("") }, time, programme,
             request.Centres("spor") is { IsEmpty: false } asked ? asked : null, ActivitySeats.PlanIn(request, activity), null)
         {
+            InviteMembers = request.Members("spor"),
             Meeting = request.Has("mote") ? request.Address("mote") ?? "" : null,
             IsUnlisted = request.Text("synlig") == ActivityForm.WithLink,
             Then = StepIn(request),
@@ -248,7 +262,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
 
     private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
         it.Id<ActivityId>() is { } id && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
-            && activity.Organisers.Any(centre => centre.Id == it.Organisation) ? activity : null;
+            && activity.OrganisersAndMembers().Any(centre => centre.Id == it.Organisation) ? activity : null;
 
     private async Task<DeskResponse> Shape(DeskRequest it, ActivityView activity, ShapeOutcome? outcome, CancellationToken cancellation)
     {

@@ -5,6 +5,7 @@ using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.UnsavedTexts;
@@ -22,7 +23,8 @@ internal static class ActivityForm
 
     /// <param name="request">The request.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
-    public static Form<ActivityProfile> Of(DeskRequest request, ActivityView? activity)
+    /// <param name="networks">The networks that the form offers.</param>
+    public static Form<ActivityProfile> Of(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
     {
         var (at, words, site) = (request.At, request.At.Words, request.At.Site.Words);
         var (profile, isDraft) = (activity?.Profile ?? Blank(at), activity is null or { State: ActivityState.Proposed });
@@ -75,12 +77,15 @@ internal static class ActivityForm
             .Add(Field.Radios(words.WhatKindOfActivity, "slag", Field.All<ActivityKind>(site.Of), $"{profile.Kind}"),
                 (it, typed) => it with { Kind = typed.Choice("slag", it.Kind) })
             .Tags(ActivityProfileFields.Tags, words)
+            .Topics(at, profile.Topics, (it, topics) => it with { Topics = topics })
+            .Add(networks?.OneOf(at, profile.Network), (it, typed) => it with { Network = NetworkChoice.ChosenIn(typed) })
             .Folded(words.AskParticipants)
             .Add(Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), (profile.Questions ?? []).Select(it => $"{it}")),
                 (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") })
             .Add(Field.Number(words.CertificateAfter, "bevis", activity?.CertificateAfter, max: 366))
             .Folded(words.ArrangeTogether)
             .Add(Field.Checkboxes(words.AskToArrange, "spor", at.OtherCentres.ExceptBy(activity?.Organisers.Select(it => it.Id.Value) ?? [], it => it.Value)))
+            .Folded(words.OtherPartners)
             .Add(Field.Checkboxes(words.WhoContributes, "partner", at.Partners, profile.Partners.Select(it => it.Id.Value)), WithPartners)
             .Folded(words.KeepSeats)
             .AddEach(shares);
@@ -100,7 +105,7 @@ internal static class ActivityForm
     private static ActivityProfile WithPartners(ActivityProfile profile, DeskRequest request)
     {
         var byTick = request.At.Site.Partners.ToLookup(it => request.Form["partner"].Contains(it.Id.Value), it => it.Id);
-        var added = byTick[true].Except(profile.Partners.Select(it => it.Id)).Select(it => new ActivityPartner(it, PartnerRole.CoOrganiser));
+        var added = byTick[true].Except(profile.Partners.Select(it => it.Id)).Select(it => new ActivityPartner(it, PartnerRole.Supporter));
         return profile with { Partners = [.. profile.Partners.Where(it => !byTick[false].Contains(it.Id)), .. added] };
     }
 }

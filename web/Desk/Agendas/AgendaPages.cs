@@ -28,6 +28,8 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         Help = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
     };
 
+    public static DeskMenuEntry MenuOfMembers { get; } = Menu with { Help = words => words.HelpWithActivities, IsFor = at => at.IsMember };
+
     public ImmutableArray<DeskPage> Pages =>
     [
         new("activitiesPage", "GET", "/desk/{organisation}/aktiviteter", Role.Reader, List),

@@ -10,14 +10,14 @@ internal static class DemoWords
         public string TryTheDesk => words[
             "Prøv å være flere sentre", "Prøv å vere fleire senter", "Try being several centres"];
         public string DemoLead => words[
-            "Her skriver, signerer og arrangerer sentrene sammen. Du blir leder for disse eksempelsentrene. De finnes ikke, så du kan prøve alt.",
-            "Her skriv, signerer og arrangerer sentera saman. Du blir leiar for desse eksempelsentera. Dei finst ikkje, så du kan prøve alt.",
-            "Here centres write, sign and organise together. You will lead these example centres. They do not exist, so you can try anything."];
+            "Her skriver, signerer og arrangerer sentrene sammen. Du blir leder for disse eksemplene. De finnes ikke, så du kan prøve alt.",
+            "Her skriv, signerer og arrangerer sentera saman. Du blir leiar for desse eksempla. Dei finst ikkje, så du kan prøve alt.",
+            "Here centres write, sign and organise together. You will lead these examples. They do not exist, so you can try anything."];
         public string DemoLinkEnded => words[
             "Lenken er brukt, for gammel eller ikke hel. Start serveren på nytt, så får du en ny. Det du har gjort, blir stående.",
             "Lenka er brukt, for gammal eller ikkje heil. Start tenaren på nytt, så får du ei ny. Det du har gjort, blir ståande.",
             "The link is used, too old or incomplete. Restart the server to get a new one. What you have done stays."];
-        public string TryTogether => words["Tre ting å prøve", "Tre ting å prøve", "Three things to try"];
+        public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
         public string TryUpdate => words["Skriv en felles sak.", "Skriv ei felles sak.", "Write a joint update."];
         public string TryUpdateSteps => words[
             "Spør et annet eksempelsenter, bytt dit og si ja nederst i lista.",
@@ -25,14 +25,19 @@ internal static class DemoWords
             "Ask another example centre, switch to it and say yes at the bottom of the list."];
         public string TryResponse => words["Signer et høringssvar.", "Signer eit høyringssvar.", "Sign a joint response."];
         public string TryResponseSteps => words[
-            "Bytt senter og signer der også. Mjøsa gjør det ferdig.",
-            "Byt senter og signer der òg. Mjøsa gjer det ferdig.",
-            "Switch centre and sign there too. Mjøsa finishes it."];
+            "Bytt senter og signer der også. Avslutt signeringen under Høringssvar hos Mjøsa.",
+            "Byt senter og signer der òg. Avslutt signeringa under Høyringssvar hos Mjøsa.",
+            "Switch centre and sign there too. Then open the response at Mjøsa, and end the signing."];
         public string TryActivity => words["Arranger noe sammen.", "Arranger noko saman.", "Organise something together."];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",
             "Inviter eit senter, byt dit og bli med.",
             "Invite a centre, switch to it and join in."];
+        public string TryNetwork => words["Driv et nettverk.", "Driv eit nettverk.", "Run a network."];
+        public string TryNetworkSteps => words[
+            "Mjøsa koordinerer, og kommunen legger ut selv.",
+            "Mjøsa koordinerer, og kommunen legg ut sjølv.",
+            "Mjøsa coordinates, and the municipality posts by itself."];
         public string NoRealDetails => words[
             "Dette er et eksempel, og skjer ikke på ordentlig. Ikke skriv ekte navn, nummer eller noe om helsa di. De som prøver nettstedet, kan lese det.",
             "Dette er eit eksempel, og skjer ikkje på ordentleg. Ikkje skriv ekte namn, nummer eller noko om helsa di. Dei som prøver nettstaden, kan lese det.",

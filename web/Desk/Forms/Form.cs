@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Files;
 using NetworkBackend.Selections;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Desk.Forms;
 
@@ -129,6 +131,15 @@ public sealed class Form<T>(T stored) : Form where T : class
             var all = request.Form["emneord"].OfType<string>().Concat(request.Text("nye-emneord").Split(','));
             return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
         });
+    }
+
+    /// <summary>Adds the recovery topics as boxes.</summary>
+    internal Form<T> Topics(DeskContext at, ImmutableArray<string> ticked, Func<T, ImmutableArray<string>, T> bind)
+    {
+        var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language]));
+        return Add(
+            Field.Checkboxes(at.Site.Words.Topics, "tema", topics, ticked),
+            (record, request) => bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.Form["tema"].Contains)]));
     }
 
     /// <summary>Puts the following fields into the <see cref="Fold"/> with this title.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Setup;
 
@@ -62,4 +63,13 @@ public sealed record NetworkChoice(
     /// <summary>The national network, if a form without a script asks for it and all who are invited belong to it.</summary>
     internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited) =>
         request.Has(IfJoint) && !invited.IsEmpty && invited.All(InNational.Contains) ? National : null;
+
+    /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
+    internal Field OneOf(DeskContext at, NetworkId? stored) =>
+        Field.Radios(at.Words.WhichNetwork, Name, Options.Append(("", at.Words.NoneOfTheNetworks)), stored?.Value ?? "") with { Fold = Form.Unplaced };
+
+    internal static NetworkId? ChosenIn(DeskRequest request) => NetworkId.TryFrom(request.Text(Name), out var id) ? id : null;
+
+    internal ImmutableArray<NetworkId> TickedIn(DeskRequest request) =>
+        [.. Options.Where(it => request.Form[Name].Contains(it.Value)).Select(it => new NetworkId(it.Value))];
 }

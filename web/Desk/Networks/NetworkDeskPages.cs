@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -19,7 +20,11 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
 /// <param name="Older">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
-    NetworkView Network, ImmutableArray<MembershipView> Memberships, bool MayPost, ImmutableArray<UpdateSummary> News, string? Older);
+    NetworkView Network, ImmutableArray<MembershipView> Memberships, bool MayPost, ImmutableArray<UpdateSummary> News, string? Older)
+{
+    /// <summary>Its activities that are not over, soonest first.</summary>
+    public ImmutableArray<ActivityView> Coming { get; init; } = [];
+}
 
 /// <summary>An organisation's networks, and their memberships.</summary>
 internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -84,7 +89,14 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
         var older = found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
 
-        NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older);
+        var activities = await NetworkPages.ActivitiesOf(grains, id, cancellation);
+        var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.At.Site.Now).Reverse();
+
+        // An activity that is listed needs no announcement beside it.
+        var announced = await grains.UpdateQueries.AnnouncedActivities([.. news.Select(it => it.Update.Id)], cancellation);
+        news = [.. news.Where((_, number) => coming.All(it => it.Id != announced[number]))];
+
+        NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older) { Coming = [.. coming] };
         return await renderer.Desk<OwnNetworkPage>(request.At, model);
     }
 

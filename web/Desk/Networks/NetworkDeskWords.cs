@@ -136,6 +136,43 @@ internal static class NetworkDeskWords
             $"Koordinatoren har teke dette ut av {name}.",
             $"The coordinator has removed this from {name}."];
         public string EraseRemovalReason => words["Slett begrunnelsen", "Slett grunngivinga", "Erase the reason"];
+        public string WhichNetwork => words[
+            "Hvilket nettverk hører dette til?",
+            "Kva nettverk høyrer dette til?",
+            "Which network is this part of?"];
+        public string NoneOfTheNetworks => words["Ingen", "Ingen", "None"];
+        public string NewWeeklyOffering => words[
+            "Nytt tilbud hver uke",
+            "Nytt tilbod kvar veke",
+            "New weekly offering"];
+        public string AskMembersToOrganise => words[
+            "Spør dem om å være med og arrangere. De ser ikke hvem som kommer.",
+            "Spør dei om å vere med og arrangere. Dei ser ikkje kven som kjem.",
+            "Ask them to help organise. They do not see who comes."];
+        public string OtherPartners => words[
+            "Andre dere samarbeider med",
+            "Andre de samarbeider med",
+            "Others that you work with"];
+        public string StopOrganising => words[
+            "Vi er ikke med likevel",
+            "Vi er ikkje med likevel",
+            "We are not taking part after all"];
+        public string OurParticipants => words[
+            "De dere har meldt på",
+            "Dei de har meldt på",
+            "Those you have signed up"];
+        public string OnlyOurParticipants => words[
+            "Dere ser bare dem dere selv har meldt på.",
+            "De ser berre dei de sjølve har meldt på.",
+            "You see only those whom you have signed up yourselves."];
+        public string SignThemUp => words["Meld på", "Meld på", "Sign up"];
+        public string SignThemOff => words["Meld av", "Meld av", "Cancel the sign-up"];
+        public string TheyHaveASeat => words["Har plass", "Har plass", "Has a seat"];
+        public string TheyWait => words["Venter på plass", "Ventar på plass", "Waiting for a seat"];
+        public string TakingOutActivityMeans => words[
+            "Dette kan ikke angres. Aktiviteten beholder siden sin og de påmeldte.",
+            "Dette kan ikkje angrast. Aktiviteten held på sida si og dei påmelde.",
+            "This cannot be undone. The activity keeps its page and its participants."];
         public string OurOrganisation => words["Organisasjonen", "Organisasjonen", "Organisation"];
         public string ContactsAndReach => words[
             "Recoverykontakter, og hvordan folk når dem",

@@ -89,6 +89,16 @@ internal sealed class NetworkMessages : IDeskMessages
             "En annen organisasjon har dette nummeret.",
             "Ein annan organisasjon har dette nummeret.",
             "Another organisation has this number."),
+        new(
+            "activity.needs_network",
+            "Velg et nettverk der dere kan legge ut aktiviteter.",
+            "Vel eit nettverk der de kan leggje ut aktivitetar.",
+            "Choose a network in which you may post activities."),
+        new(
+            "activity.house_not_accepted",
+            "Spør senteret om å arrangere sammen med dere, og lagre. Publiser når de har sagt ja.",
+            "Spør senteret om å arrangere saman med dykk, og lagre. Publiser når dei har sagt ja.",
+            "Ask the centre to organise it with you, and save. Publish when it has said yes."),
         new("network.no_reason", "Skriv hvorfor.", "Skriv kvifor.", "Please say why."),
         new(
             "membership.not_coordinator",

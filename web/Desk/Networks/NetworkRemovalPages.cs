@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -37,7 +38,17 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
             return null;
         }
 
-        if (request.Id<UpdateId>("item") is { } update)
+        // An announcement follows its activity, so the activity is what has to go.
+        var named = request.Id<UpdateId>("item");
+        var announced = named is null ? null : await grains.UpdateQueries.Announced(named.Value, cancellation);
+        if ((request.Id<ActivityId>("item") ?? announced?.Activity) is { } activity)
+        {
+            var grain = grains.Activity(activity);
+            var title = (await grain.Get(request.By, cancellation)).Value?.Profile.Title;
+            return title is null ? null : new(network, activity.Value, title, words.TakingOutActivityMeans, grain.RemoveNetwork);
+        }
+
+        if (named is { } update)
         {
             var grain = grains.Update(update);
             var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);

@@ -5,6 +5,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
@@ -183,7 +184,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         if (await Find(it, cancellation) is not { Id: var id } saved)
         {
             return it.Values.ContainsKey("id") ? null
-                : OfferingForm.New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile).WithForm(it);
+                : OfferingForm.New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile)
+                    .WithForm(it, await NetworkChoice.Load(it, it.Organisation, stored: null, cancellation));
         }
 
         var now = it.At.Site.Now;
@@ -194,7 +196,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             Language = it.At.WrittenLanguage,
             Dates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
             Past = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
-        }.WithForm(it);
+        }.WithForm(it, await NetworkChoice.Load(it, it.Organisation, saved.Facts.ShownIn ?? [], cancellation));
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>

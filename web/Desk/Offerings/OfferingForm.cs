@@ -8,6 +8,7 @@ using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Versions;
@@ -41,6 +42,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
 
     /// <summary>Its fields; see <see cref="WithForm"/>.</summary>
     public Form<OfferingFacts> Form { get; private init; } = new(Facts);
+
+    /// <summary>The networks that it can name.</summary>
+    public NetworkChoice Networks { get; private init; } = NetworkChoice.None;
 
     /// <summary>Its next dates.</summary>
     public ImmutableArray<Occurrence> Dates { get; init; } = [];
@@ -79,7 +83,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>True if people agree on a time.</summary>
     internal bool IsOnRequest => Saved is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
 
-    internal OfferingForm WithForm(DeskRequest request)
+    internal OfferingForm WithForm(DeskRequest request, NetworkChoice networks)
     {
         var (words, main, isPublic) = (request.At.Words, Languages.First(), Saved?.State is OfferingState.Published or OfferingState.Paused);
         Form<OfferingFacts> form = new(Facts)
@@ -119,6 +123,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                 Saved is null ? null : names.Of(Facts.Kind)))
             .Folded(words.Tags)
             .Tags(OfferingFactsFields.Tags, words)
+            .Topics(request.At, Facts.Topics, (it, topics) => it with { Topics = topics })
+            .Folded(Forms.Form.Unplaced)
+            .Add(Field.Checkboxes(words.WhichNetwork, NetworkChoice.Name, networks.Options, (Facts.ShownIn ?? []).Select(it => it.Value)),
+                (it, typed) => it with { ShownIn = networks.TickedIn(typed) })
             .Folded(words.InAnotherLanguage);
         foreach (var language in Languages.Skip(1))
         {
@@ -126,7 +134,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             form.Add(Title(language, suffix) with { IsRequired = false }).Add(Body(language, suffix));
         }
 
-        return this with { Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form };
+        return this with { Networks = networks, Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form };
 
         Field Title(string language, string suffix) =>
             Field.For(UpdateTextFields.Title, words.WhatIsItCalled + suffix, $"tittel-{language}", TextIn(language)?.Title) with { Language = language };

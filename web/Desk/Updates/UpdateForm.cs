@@ -6,7 +6,6 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.Words;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -48,15 +47,13 @@ internal static class UpdateForm
         var added = AllLanguages.Where(it => typed.Has($"tittel-{it}") || typed.Has($"tekst-{it}") || typed.Text("sprak") == it);
         UpdateText[] texts =
             [.. content.Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText)).UnionBy(added.Select(Blank), it => it.Language)];
-        var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[words.Language]));
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
         var hasFixedAudience = isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
         return form
             .AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) => it with { Texts = TextsIn(request, texts, form) })
             .Folded(words.LanguagesAndMore)
             .Tags(UpdateContentFields.Tags, words)
-            .Add(Field.Checkboxes(typed.At.Site.Words.Topics, "tema", topics, content.Topics),
-                (it, request) => it with { Topics = [.. Ticked(request, form["tema"], it.Topics)] })
+            .Topics(typed.At, content.Topics, (it, topics) => it with { Topics = topics })
             .Add(Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with { Fold = Form.Unplaced },
                 (it, request) => it with { Networks = [.. Ticked(request, form["nettverk"], Ids(it)).Select(id => new NetworkId(id))] })
             .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced },

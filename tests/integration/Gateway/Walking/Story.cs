@@ -118,6 +118,12 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             owner = member, texts = new[] { new { language = "nb", title = "Ledig stilling", body = "" } }, networks = new[] { network }, publish = true,
         });
         await Post($"/v1/networks/{network}/updates/{misplaced.IsStatus(201).Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
+        var fair = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = member, network, kind = "seminar", title = "Jobbmesse", format = "digital", period = "2020-01", pools = new { digital = new { } },
+        });
+        (await gateway.Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        await Post($"/v1/networks/{network}/activities/{fair.Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }
 

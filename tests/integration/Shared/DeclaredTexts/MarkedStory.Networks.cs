@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -19,6 +20,10 @@ internal sealed partial class MarkedStory
         await Done(Grains.Member(member).Put(By(Caller.System), profile, default));
         await Done(Grains.Update(update).Draft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default));
         await Done(Grains.Update(update).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default));
+        ActivityId activity = new("act-nnnnnnnnnnnn");
+        var plan = Tomorrow();
+        await Done(Grains.Activity(activity).Propose(By(), plan with { Profile = plan.Profile with { Network = id } }, default));
+        await Done(Grains.Activity(activity).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default));
         await Type($"/desk/sagatun/nettverk/{id}/rett", network.Contact);
         await Type($"/desk/{member}/organisasjonen", profile.RecoveryContacts);
 
@@ -27,6 +32,7 @@ internal sealed partial class MarkedStory
             await Done(Grains.Network(id).Put(By(), Cleared(NetworkProfileFields.All, network), default));
             await Done(Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default));
             await Done(Grains.Update(update).RedactComments(By(), Sagatun, default));
+            await Done(Grains.Activity(activity).Redact(By(), Why, default));
         };
     }
 }

@@ -62,10 +62,10 @@ public sealed class Sandbox : IAsyncLifetime
         return id;
     }
 
-    internal async Task<List<JsonElement>> List(string path)
+    internal async Task<List<JsonElement>> List(string path, string filter = "")
     {
         List<JsonElement> items = [];
-        for (var next = $"{path}?limit=100"; next is not null;)
+        for (var next = $"{path}?limit=100{filter}"; next is not null;)
         {
             var page = (await Public.Get(next)).IsStatus(200);
             items.AddRange(page.Items);
@@ -105,6 +105,15 @@ public sealed class Sandbox : IAsyncLifetime
         {
             var items = await List(resource == "activity" ? "/v1/activities" : $"/v1/{resource}s");
             paths.AddRange(items.SelectMany(it => Mirror.AddressesOf(resource, it.GetProperty("id").GetString()!)));
+        }
+
+        // What no centre stands behind is listed only under its member or network.
+        foreach (var filter in (await List("/v1/members")).Select(it => $"&member={it.GetProperty("id")}"))
+        {
+            foreach (var (resource, list) in new[] { ("update", "/v1/updates"), ("activity", "/v1/activities") })
+            {
+                paths.AddRange((await List(list, filter)).SelectMany(it => Mirror.AddressesOf(resource, it.GetProperty("id").GetString()!)));
+            }
         }
 
         foreach (var members in (await List("/v1/networks")).Select(it => $"/v1/networks/{it.GetProperty("id")}/members"))

@@ -58,6 +58,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         await proxy.Start();
         var drivers = Drivers(proxy.Address, await sandbox.EditorKey());
         var takeBack = await PublishWhatIsTakenBack(sandbox);
+        var removeFromNetwork = await PublishAsAMember(sandbox.Operator);
         var (random, each) = (new Random(Trials.Seed), kills == 0 ? 4 : 12);
         List<string> titles = [];
         for (var round = 0; round < Math.Max(kills, 1); round++)
@@ -71,6 +72,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         }
 
         await takeBack();
+        await removeFromNetwork();
         await Sync(drivers);
 
         var published =
@@ -99,6 +101,29 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
             (await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, anyVersion)).IsStatus(200);
             var times = new[] { new { days = new[] { "mon" }, starts = "08:00", ends = "09:00" } };
             (await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, anyVersion)).IsStatus(200);
+        };
+    }
+
+    /// <summary>Returns the second half, in which the network removes these items and the member publishes another.</summary>
+    private static async Task<Func<Task>> PublishAsAMember(Client staff)
+    {
+        const string Network = "/v1/networks/fjorden";
+        (await staff.Put(Network, new { kind = "regional", name = "Fjorden", membersPublish = true }, ("If-None-Match", "*"))).IsStatus(201);
+        (await staff.Put($"{Network}/members:sync", new { members = new[] { new { member = "klepp", role = "member" } } })).IsStatus(200);
+        var texts = new[] { new { language = "nb", title = "Veileder", body = "Tekst." } };
+        var guide = new { owner = "klepp", networks = new[] { "fjorden" }, texts, publish = true };
+        var update = (await staff.Post("/v1/updates", guide)).IsStatus(201).Text("id");
+        var activity = (await staff.Post("/v1/activities", new
+        {
+            owner = "klepp", network = "fjorden", kind = "seminar", title = "Fagdag", format = "physical",
+            starts = "2099-09-15T07:00:00Z", ends = "2099-09-15T14:00:00Z", pools = new { physical = new { capacity = 10 } },
+        })).IsStatus(201).Text("id");
+        (await staff.Post($"/v1/activities/{activity}/confirm", null, anyVersion)).IsStatus(200);
+        return async () =>
+        {
+            (await staff.Post($"{Network}/activities/{activity}/remove", new { reason = "Reklame" })).IsStatus(204);
+            (await staff.Post($"{Network}/updates/{update}/remove", new { reason = "Reklame" })).IsStatus(204);
+            (await staff.Post("/v1/updates", guide)).IsStatus(201);
         };
     }
 

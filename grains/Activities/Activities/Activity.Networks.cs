@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>A coordinator removed its network for good.</summary>
+internal sealed record ActivityNetworkRemoved(NetworkId Network, string Reason, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>The owner has read why.</summary>
+internal sealed record RemovalSeen : ActivityEvent;
+
+/// <summary>The refusals for activities that members own. Their codes are public and never change.</summary>
+internal static class MemberActivityRefusals
+{
+    public static Refusal NoNetwork { get; } = new(
+        RefusalKind.Forbidden, "activity.needs_network",
+        "A member's activity needs a `network` that the member belongs to, that is open, and that has `membersPublish`.");
+
+    public static Refusal HasOffering { get; } = new(
+        RefusalKind.Invalid, "activity.offering_of_member", "A member's activity belongs to no offering. Leave `offering` out.");
+
+    public static Refusal HouseNotAccepted { get; } = new(
+        RefusalKind.Conflict, "activity.house_not_accepted",
+        "A member's activity is in a centre's house only if that centre co-organises it. Invite the centre, and wait until it accepts.");
+}
+
+/// <summary>What networks decide about an activity.</summary>
+internal sealed partial record Activity
+{
+    /// <summary>The networks that it can never name again.</summary>
+    public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
+
+    public bool HasUnreadRemoval { get; init; }
+
+    public Decision<ActivityEvent> RemoveNetwork(NetworkRemoval removal, DateTimeOffset now) =>
+        Removals.Any(it => it.Network == removal.Network) ? Decision.AlreadySo
+        : !IsPublic || Facts!.Profile.Network != removal.Network ? NetworkRefusals.NoSuchItem
+        : new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
+
+    /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
+    /// <param name="decision">The decision.</param>
+    /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
+    /// <param name="open">The networks in which an owner that is a member may begin something.</param>
+    public Decision<ActivityEvent> WithinNetwork(Decision<ActivityEvent> decision, Caller by, ImmutableArray<NetworkId> open)
+    {
+        if (decision.Events.IsDefaultOrEmpty)
+        {
+            return decision;
+        }
+
+        var after = With(decision.Events);
+        if (Removals.Any(it => it.Network == after.Facts!.Profile.Network))
+        {
+            return NetworkRefusals.Removed;
+        }
+
+        return decision.Unless(after.IsOfMember ? CheckMember(after, by, open) : null);
+    }
+
+    private Refusal? CheckMember(Activity after, Caller by, ImmutableArray<NetworkId> open)
+    {
+        var profile = after.Facts!.Profile;
+        var isNew = Facts is null || after.IsPublic != IsPublic;
+        var mayName = profile.Network is { } network && (by.IsOperator || open.Contains(network));
+        if (!mayName && (isNew || profile.Network != Facts!.Profile.Network))
+        {
+            return MemberActivityRefusals.NoNetwork;
+        }
+
+        // A draft may name the house of a centre that is still being asked.
+        var hosts = after.IsPublic ? after.Others.Accepted : after.Others.Parties;
+        var hasNewPlace = isNew || profile.Location != Facts!.Profile.Location;
+        if (hasNewPlace && profile.Location?.Centre is { } house && !hosts.Contains(house))
+        {
+            return MemberActivityRefusals.HouseNotAccepted;
+        }
+
+        return profile.Offering is null ? null : MemberActivityRefusals.HasOffering;
+    }
+
+    private Activity After(ActivityNetworkRemoved removed) => Revised(removed.At) with
+    {
+        Facts = Facts! with { Profile = Facts.Profile with { Network = null } },
+        Removals = Removals.Add(new(removed.Network, removed.Reason)),
+        HasUnreadRemoval = true,
+    };
+}

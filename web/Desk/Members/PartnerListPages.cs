@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Members;
+
+/// <summary>The people whom a co-organising member has signed up for an activity.</summary>
+public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<RegistrationView> People);
+
+/// <summary>Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.</summary>
+internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    private const string Path = "/desk/{organisation}/aktiviteter/{id}/vare";
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("partnerListPage", "GET", Path, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load)) { NeedsRecentSignIn = true },
+        new("changePartnerList", "POST", Path, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change)) { NeedsRecentSignIn = true },
+    ];
+
+    private async Task<PartnerListModel?> Load(DeskRequest request, CancellationToken cancellation)
+    {
+        var activity = request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(request.By, cancellation)).Value : null;
+        if (activity is null || !activity.Profile.Partners.Contains(new(request.Organisation, PartnerRole.CoOrganiser)))
+        {
+            return null;
+        }
+
+        var people = await AllPages.Read<RegistrationView>(async (last, limit) =>
+            (await grains.Activity(activity.Id).VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation)).OrEmpty());
+        return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
+    }
+
+    private async Task<DeskResponse> Change(DeskRequest request, PartnerListModel model, CancellationToken cancellation)
+    {
+        var activity = grains.Activity(model.Activity.Id);
+        var isOnline = model.Activity.Format == ActivityFormat.Digital || request.Has("nett");
+        // A partner owns a registration through an id of its own.
+        var details = request.Registrant() with { ExternalId = request.Made<RegistrationId>("reg").Value };
+        NewRegistration entered = new(
+            isOnline ? AttendanceMode.Digital : AttendanceMode.Physical, Party: 1, ShareOf: null, Organisation: null, Person: null, details);
+        var outcome = RegistrationId.TryFrom(request.Text("meld-av"), out var leaving)
+            ? await activity.Cancel(request.Command(), leaving, cancellation)
+            : await activity.Enter(request.Command(), entered, cancellation);
+        return outcome.Succeeded
+            ? DeskResponse.To(request.Path, "lagret")
+            : await renderer.Desk<PartnerListPage>(request.At.With(outcome.Refusal), model);
+    }
+}
