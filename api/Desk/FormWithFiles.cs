@@ -59,8 +59,16 @@ internal static class FormWithFiles
                 }
 
                 MemoryStream content = new();
-                if (!await Copy(part.Body, content, largest, http.RequestAborted))
+                var room = said.IsFileDisposition() ? largest - BodyReader.Largest : largest;
+                if (!await Copy(part.Body, content, room, http.RequestAborted))
                 {
+                    if (said.IsFileDisposition())
+                    {
+                        // The form asks for this picture again, and keeps the text and the other pictures.
+                        fields.Append(FileUploads.Wrong, $"no-room {NameOf(said)}");
+                        continue;
+                    }
+
                     return (FormCollection.Empty, GatewayProblems.TooLargeFor(largest));
                 }
 

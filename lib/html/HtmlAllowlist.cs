@@ -19,6 +19,20 @@ internal static class HtmlAllowlist
         "applet", "audio", "canvas", "embed", "frame", "frameset", "head", "iframe", "math", "noembed", "noframes", "noscript", "object", "plaintext", "script",
         "select", "style", "svg", "template", "textarea", "title", "video", "xmp");
 
+    /// <summary>Elements that are removed, although browsers show each on lines of its own.</summary>
+    private static readonly FrozenSet<string> otherBlocks = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "address", "article", "aside", "caption", "center", "details", "dialog", "div", "fieldset", "figcaption", "figure",
+        "footer", "form", "header", "hgroup", "legend", "main", "menu", "nav", "search", "section", "summary");
+
+    private static readonly FrozenSet<string> inline = FrozenSet.Create(
+        StringComparer.Ordinal, "a", "b", "code", "del", "em", "i", "ins", "mark", "s", "strong", "sub", "sup");
+
+    public static bool IsRemovedBlock(IElement element) => otherBlocks.Contains(element.LocalName);
+
+    /// <summary>True for an allowed element that begins no new line.</summary>
+    public static bool IsInline(string name) => inline.Contains(name);
+
     public static bool IsKnown(IElement element) => element.NamespaceUri == HtmlNamespace && known.Contains(element.LocalName);
 
     public static bool IsDroppedWhole(IElement element) => element.NamespaceUri != HtmlNamespace || droppedWhole.Contains(element.LocalName);

@@ -90,6 +90,11 @@ internal static class HtmlSanitizer
             case IElement element when depth >= Deepest:
                 writer.Text(element.TextContent);
                 break;
+            case IElement element when HtmlAllowlist.IsRemovedBlock(element):
+                writer.SeparateLines();
+                Write(element, writer, depth, linksAddresses);
+                writer.SeparateLines();
+                break;
             case IElement element when !HtmlAllowlist.IsDroppedWhole(element):
                 Write(element, writer, depth, linksAddresses);
                 break;
@@ -100,7 +105,9 @@ internal static class HtmlSanitizer
     {
         if (element.LocalName == "img")
         {
+            writer.SeparateWords();
             writer.Text(element.GetAttribute("alt") ?? "");
+            writer.SeparateWords();
             return;
         }
 

@@ -8,14 +8,26 @@ internal sealed class SanitizedHtmlWriter
     private const string EmptyParagraph = "<p>";
 
     private readonly StringBuilder _html = new();
+    private bool _lineHasText;
+
+    /// <summary>What is written before the next word, if that comes on the same line.</summary>
+    private string _separator = "";
+
+    /// <summary>Ends the line, where a block is removed.</summary>
+    public void SeparateLines() => _separator = "<br>";
+
+    /// <summary>Ends the word, unless white space does.</summary>
+    public void SeparateWords() => _separator = _separator.Length == 0 ? " " : _separator;
 
     public void Open(string name, IEnumerable<(string Name, string Value)> attributes)
     {
+        _lineHasText &= HtmlAllowlist.IsInline(name);
+        WriteSeparator();
         _html.Append('<').Append(name);
         foreach (var (attribute, value) in attributes)
         {
             _html.Append(' ').Append(attribute).Append("=\"");
-            Text(value);
+            Escape(value);
             _html.Append('"');
         }
 
@@ -25,6 +37,7 @@ internal sealed class SanitizedHtmlWriter
     /// <summary>Writes the closing tag, except for void elements. Removes an empty paragraph.</summary>
     public void Close(string name)
     {
+        _lineHasText &= HtmlAllowlist.IsInline(name);
         if (name == "p" && _html.Length >= EmptyParagraph.Length
             && _html.ToString(_html.Length - EmptyParagraph.Length, EmptyParagraph.Length) == EmptyParagraph)
         {
@@ -37,6 +50,32 @@ internal sealed class SanitizedHtmlWriter
     }
 
     public void Text(string text)
+    {
+        if (_separator == " " && text is [var first, ..] && !char.IsLetterOrDigit(first))
+        {
+            _separator = "";
+        }
+
+        if (!string.IsNullOrWhiteSpace(text))
+        {
+            WriteSeparator();
+            _lineHasText = true;
+        }
+
+        Escape(text);
+    }
+
+    private void WriteSeparator()
+    {
+        if (_lineHasText && !(_separator == " " && char.IsWhiteSpace(_html[^1])))
+        {
+            _html.Append(_separator);
+        }
+
+        _separator = "";
+    }
+
+    private void Escape(string text)
     {
         foreach (var c in text)
         {

@@ -42,7 +42,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         {
             cancellation.ThrowIfCancellationRequested();
             var texts = await session.Query(
-                $"SELECT hash, stream, title, body FROM content WHERE (hash, stream) > ({last.Hash}, {last.Stream}) AND (stream LIKE 'update/%' OR stream LIKE 'page/%') AND body NOT LIKE {Attachments.Pattern} AND NOT redacted ORDER BY hash, stream LIMIT {(long)Page}",
+                $"SELECT hash, stream, title, body FROM content WHERE (hash, stream) > ({last.Hash}, {last.Stream}) AND (stream LIKE 'update/%' OR stream LIKE 'page/%') AND body NOT LIKE {Attachments.Pattern} AND body NOT LIKE {GalleryTexts.Pattern} AND NOT redacted ORDER BY hash, stream LIMIT {(long)Page}",
                 row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Title: row.Text("title"), Body: row.Text("body")));
             if (texts.IsEmpty)
             {

@@ -37,16 +37,17 @@ internal sealed class ImportedPosts(
         var update = await grains.Update(id).Get(Caller.System, cancellation);
         var isKnown = update is { Value.State: not UpdateState.Draft } or { Refusal.Kind: RefusalKind.Gone };
         var isOurs = !isKnown || (update.Value is { State: UpdateState.Published, Redactions.IsEmpty: true }
-            && await written.IsAsImported("update", id.Value, cancellation));
-        var lead = await pictures.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation) ?? update.Value?.Content.Picture;
+            && await written.IsAsImported("update", id.Value, cancellation) && await HasItsPicture(update.Value, cancellation));
+        var (gallery, figures) = await pictures.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
         var files = await documents.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
         if (it.Item.Upload is not null && files.IsEmpty)
         {
             return null;
         }
 
-        UpdateContent content = new(
-            [new(it.Language, it.Title, lead is null ? it.Clean.WithDescriptions(it.Title) : it.Clean.Markdown)], [], tags, [], Picture: lead)
+        gallery = gallery.Count > 0 ? gallery : [.. update.Value?.Content.Pictures ?? []];
+        var body = gallery.Count == 0 ? it.Clean.WithDescriptions(it.Title) : it.Without(figures);
+        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, []).WithPictures(gallery) with
             { Files = [.. (update.Value?.Content.Files ?? []).UnionBy(files, file => file.Id)] };
         if (isKnown)
         {
@@ -71,19 +72,23 @@ internal sealed class ImportedPosts(
 
     private static string PathOf(UpdateId id) => $"/nyheter/{id}";
 
+    /// <summary>False if staff have deleted its only picture. The post's other pictures may show the same person.</summary>
+    private async Task<bool> HasItsPicture(UpdateView update, CancellationToken cancellation) =>
+        update.Content.Picture is not { } picture || (await grains.Picture(picture).Get(cancellation)).Succeeded;
+
     /// <summary>Brings along what was changed in WordPress since the last import, or what that import read wrongly.</summary>
     private async Task<bool> Renew(UpdateView update, ImportedText it, UpdateContent content, CancellationToken cancellation)
     {
         var now = update.Content;
-        if (content.Texts.SequenceEqual(now.Texts) && content.Picture == now.Picture && content.Tags.ToHashSet().SetEquals(now.Tags)
+        if (content.Texts.SequenceEqual(now.Texts) && content.Pictures.SequenceEqual(now.Pictures) && content.Tags.ToHashSet().SetEquals(now.Tags)
             && content.Files.Length == now.Files.Length)
         {
             return true;
         }
 
         var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"), it.Item) with { Expected = update.Version };
-        UpdateChange change = new(content.Texts, null, content.Tags, null, null, Picture: content.Picture, Kind: UpdateChangeKind.Automatic)
-            { Files = [.. content.Files.Select(file => file.Id)] };
+        UpdateChange change = new(content.Texts, null, content.Tags, null, null, Kind: UpdateChangeKind.Automatic)
+            { Pictures = content.Pictures, Files = [.. content.Files.Select(file => file.Id)] };
         return left.Check(await grains.Update(update.Id).Revise(command, change, cancellation), it);
     }
 

@@ -30,8 +30,9 @@ internal sealed class LeftBehind
                 where uploads.TargetOf(it.Upload) is null || (isPicture && !it.Users.IsEmpty)
                 let users = it.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", it.Users)}"
                 let why = it.Why ?? Reason(it.Upload, uploads.HasFiles, !it.Users.IsEmpty)
+                let caption = ImportedSite.Plain(it.Upload.Excerpt) is { Length: > 0 } text ? $"; its caption: {text}" : ""
                 select Line(
-                    isPicture ? "picture" : "file", it.Upload.Id, $"{it.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}"))
+                    isPicture ? "picture" : "file", it.Upload.Id, $"{it.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}{caption}"))
             .OrderBy(it => it.Place).ThenBy(it => it.Type, StringComparer.Ordinal).ThenBy(it => it.Id).ThenBy(it => it.Line, StringComparer.Ordinal)
             .Select(it => it.Line),
     ];
@@ -64,13 +65,17 @@ internal sealed class LeftBehind
     }
 
     /// <summary>Adds what an imported text had and the site cannot show.</summary>
-    public void AddPartsOf(ImportedText text)
+    public void AddPartsOf(ImportedText text, Uploads uploads)
     {
+        var lacksLead = text.Item.LeadPicture is { } lead && uploads.Find(lead) is null;
+        var missing = string.Join(", ", text.Text.Pictures.Where(it => uploads.Find(it) is null));
         foreach (var (isThere, why) in new[]
         {
             (text.Item.Comments > 0, $"its comments are not taken ({text.Item.Comments})"),
             (!text.Text.Missing.IsEmpty, $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.Text.Missing)}"),
             (!text.Item.Fields.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.Fields)}"),
+            (lacksLead, $"its leading picture (attachment {text.Item.LeadPicture}) is not in the export"),
+            (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
             (text.Clean.IsCut, "its text is too long, and the end is not taken"),
         })
         {
@@ -87,7 +92,7 @@ internal sealed class LeftBehind
     public IEnumerable<WordPressItem> AddUploadsOf(ImportedText page, Uploads uploads)
     {
         WordPressItem[] files = [.. uploads.LinkedIn(page.Text, page.At).Where(it => !Uploads.IsPicture(it))];
-        foreach (var upload in files.Concat(uploads.ShownIn(page.Item, page.Text, page.Clean.Pictures)))
+        foreach (var upload in files.Concat(PostPicture.AllOf(page, uploads).Select(it => it.Upload)))
         {
             AddUpload(upload, page.Item, page.Title);
         }
@@ -107,7 +112,7 @@ internal sealed class LeftBehind
     private static string? Reason(WordPressItem upload, bool hasFiles, bool isUsed) =>
         !Uploads.IsPicture(upload) && !WordPressDocuments.IsDocument(upload) ? "files of this type are not taken"
         : !hasFiles ? "there is no uploads folder; import again with --import-uploads"
-        : Uploads.IsPicture(upload) ? "a post has one picture here, and a page none"
+        : Uploads.IsPicture(upload) ? isUsed ? "pages have no pictures here" : null
         : isUsed ? "pages have no files; name the centre of the site with --import-owner"
         : null;
 

@@ -31,7 +31,19 @@ internal sealed partial class Shortcodes
     /// <summary>The names of commands that show something else, such as a form, a map or a list.</summary>
     public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
 
-    public string Replace(string text) => Command().Replace(Encoded().Replace(text, it => Lost(it.Groups[1].Value)), Shown);
+    public string Replace(string text)
+    {
+        text = Encoded().Replace(text, it => Lost(it.Groups[1].Value));
+        text = Captioned().Replace(text, AsFigure);
+        return Command().Replace(text, Shown);
+    }
+
+    /// <summary>The caption follows the picture. Before WordPress 3.4, it was a value of the command.</summary>
+    private string AsFigure(Match captioned)
+    {
+        var caption = Command().Replace(captioned.Groups["command"].Value, Shown) + captioned.Groups["caption"].Value;
+        return $"<figure>{captioned.Groups["picture"].Value}<figcaption>{caption.Trim()}</figcaption></figure>";
+    }
 
     private string Shown(Match command)
     {
@@ -95,6 +107,12 @@ internal sealed partial class Shortcodes
     [GeneratedRegex("""(?:(?<key>[\w-]+)\s*=\s*)?(?<value>"[^"]*"|'[^']*'|[^\s"'=]\S*)""", RegexOptions.CultureInvariant)]
     private static partial Regex Value();
 
+    [GeneratedRegex("""
+        (?<!\[)(?<command>\[(?:wp_)?caption\b[^\]]*\])\s*(?<picture>(?:<a\b[^>]*>\s*)?<img\b[^>]*>(?:\s*</a>)?)
+        (?<caption>(?:(?!\[/?(?:wp_)?caption\b).)*)\[/(?:wp_)?caption\]
+        """, RegexOptions.Singleline | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Captioned();
+
     /// <summary>Commands whose content is code, and no text.</summary>
     [GeneratedRegex(@"\[(vc_raw_html|vc_raw_js)[^\]]*\][^\[]*\[/\1\]", RegexOptions.CultureInvariant)]
     private static partial Regex Encoded();
@@ -106,7 +124,7 @@ internal sealed partial class Shortcodes
     [GeneratedRegex("^(?:ids|include|images?|image_id|gallery_ids|attachment_id)$")]
     private static partial Regex PictureKey();
 
-    [GeneratedRegex(@"^[0-9]{1,18}(?:,[0-9]{1,18})*$")]
+    [GeneratedRegex(@"^[0-9]{1,18}(?:, ?[0-9]{1,18})*$")]
     private static partial Regex Numbers();
 
     [GeneratedRegex(@"^https?://[^\s""<>]+$", RegexOptions.IgnoreCase)]

@@ -62,15 +62,20 @@ internal sealed partial class Uploads
     /// <param name="item">The post or page.</param>
     /// <param name="text">Its text.</param>
     /// <param name="shown">The URLs of the pictures that are for readers, as opposed to emoji and trackers.</param>
-    public IEnumerable<WordPressItem> ShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown)
+    public IEnumerable<WordPressItem> ShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown) =>
+        At(text, shown).Concat(InGalleries(item, text)).DistinctBy(it => it.Upload!.Address);
+
+    /// <summary>The uploads that the shortcodes of a text show.</summary>
+    public IEnumerable<WordPressItem> InGalleries(WordPressItem item, WordPressText text) =>
+        text.Pictures.Select(Find).OfType<WordPressItem>().Concat(text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : []);
+
+    /// <summary>The upload for each URL of a picture in a text.</summary>
+    public IEnumerable<WordPressItem> At(WordPressText text, IEnumerable<string> shown)
     {
         var ids = Picture().Matches(text.Html).Select(it => (Source: Source().Match(it.Value), Id: IdOfPicture().Match(it.Value)))
             .Where(it => it is { Source.Success: true, Id.Success: true }).ToLookup(
                 it => PathOf(WebUtility.HtmlDecode(it.Source.Groups[1].Value)), it => long.Parse(it.Id.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
-        return shown.Select(it => ids[PathOf(it)].Select(Find).FirstOrDefault(found => found is not null) ?? At(it))
-            .Concat(text.Pictures.Select(Find).OfType<WordPressItem>())
-            .Concat(text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : [])
-            .DistinctBy(it => it.Upload!.Address);
+        return shown.Select(it => ids[PathOf(it)].Select(Find).FirstOrDefault(found => found is not null) ?? At(it));
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>

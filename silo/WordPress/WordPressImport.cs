@@ -99,7 +99,7 @@ internal sealed class WordPressImport(
             else if (await (item.Type == "page" ? pages.Take(it, token) : posts.Take(it, token)) is { } there)
             {
                 await redirects.Lead(item, there, token);
-                left.AddPartsOf(it);
+                left.AddPartsOf(it, uploads);
                 if (item.Type == "page")
                 {
                     ofPages.AddRange(left.AddUploadsOf(it, uploads));
@@ -154,14 +154,21 @@ internal sealed record ImportedText(WordPressItem Item, string Title, string Lan
     {
         var at = Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? link : site.Export.Home;
         var text = WordPressText.Of(item.Content, blocks.Use);
-        var clean = CleanText.Of(text.Html, at, null);
-        if (CleanText.Of(item.Excerpt, at, null) is { IsEmpty: false } summary && !clean.Has(summary))
-        {
-            // Lists showed it instead of the beginning of the text, and do so here if it is that.
-            clean = CleanText.Of($"<p>{item.Excerpt}</p>\n{text.Html}", at, null);
-        }
-
+        var clean = Cleaned(item, text.Html, at);
         var title = ImportedSite.TitleOf(item, clean.Plain);
         return new(item, title, site.LanguageOf(item, $"{title}\n{clean.Plain}"), text, clean, at);
+    }
+
+    /// <summary>The text as Markdown, without the captions that now stand below their pictures.</summary>
+    public string Without(IReadOnlyCollection<HtmlFigure> figures) =>
+        Cleaned(Item, HtmlFigures.WithoutCaptions(Text.Html, At, figures), At).Markdown;
+
+    private static CleanText Cleaned(WordPressItem item, string html, Uri? at)
+    {
+        var clean = CleanText.Of(html, at, null);
+        var summary = CleanText.Of(item.Excerpt, at, null);
+
+        // Lists showed the summary instead of the beginning of the text, and do so here if it is that.
+        return summary.IsEmpty || clean.Has(summary) ? clean : CleanText.Of($"<p>{item.Excerpt}</p>\n{html}", at, null);
     }
 }

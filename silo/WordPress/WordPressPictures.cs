@@ -4,10 +4,12 @@ using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
+using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
 
-/// <summary>Imports the leading pictures of posts. Thread-safe.</summary>
+/// <summary>Imports the pictures of posts. Thread-safe.</summary>
 internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding encode)
 {
     /// <summary>In pixels. Narrower pictures within a text are icons and logos.</summary>
@@ -20,7 +22,7 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
     /// <summary>The number of pictures that were not here before.</summary>
     public int Added => _added;
 
-    /// <summary>Takes the leading picture of a post, otherwise the first one in its text, and reports the others.</summary>
+    /// <summary>Takes the pictures of a post with their captions, and reports those that cannot be taken.</summary>
     /// <param name="post">The post.</param>
     /// <param name="owner">Its centre.</param>
     /// <param name="site">The site.</param>
@@ -28,65 +30,73 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
     /// <param name="left">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    public async Task<PictureId?> Take(
+    /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
+    public async Task<(List<UpdatePicture> Pictures, List<HtmlFigure> Figures)> Take(
         ImportedText post, OrganisationId owner, ImportedSite site, Uploads uploads, LeftBehind left, bool mayStore, CancellationToken cancellation)
     {
-        var lead = post.Item.LeadPicture is { } number ? uploads.Find(number) : null;
-        if (post.Item.LeadPicture is { } missing && lead is null)
+        List<UpdatePicture> taken = [];
+        List<HtmlFigure> figures = [];
+        foreach (var picture in PostPicture.AllOf(post, uploads))
         {
-            left.Add(post.Item, post.Title, string.Create(CultureInfo.InvariantCulture, $"its leading picture (attachment {missing}) is not in the export"));
-        }
-
-        PictureId? taken = null;
-        var wasDeleted = false;
-        var all = new[] { lead }.OfType<WordPressItem>().Concat(uploads.ShownIn(post.Item, post.Text, post.Clean.Pictures));
-        foreach (var picture in all.DistinctBy(it => it.Upload!.Address))
-        {
-            var why = uploads.ReasonAgainst(picture);
-            if (why is null && taken is null && !wasDeleted)
+            PictureId id = new($"pic-{site.DigestOf(picture.Upload, owner.Value)}");
+            var why = taken.Count == UpdatePicture.Most ? "a post can have 30 pictures here" : uploads.ReasonAgainst(picture.Upload);
+            var stored = why is null ? await Stored(id, picture, owner, uploads, mayStore, cancellation) : null;
+            if (stored is not { Succeeded: true })
             {
-                PictureId id = new($"pic-{site.DigestOf(picture, owner.Value)}");
-                var narrowest = picture == lead ? 1 : Narrowest;
-                var stored = mayStore
-                    ? await _stored.GetOrAdd(id, _ => new(() => Stored(id, picture, owner, uploads, narrowest, cancellation))).Value
-                    : await grains.Picture(id).Get(cancellation);
-                if (stored is { Succeeded: true })
-                {
-                    taken = id;
-                    uploads.Take(picture, string.Create(CultureInfo.InvariantCulture, $"/pictures/{id}-{stored.Value.Picture.Width}.jpg"));
-                    continue;
-                }
-
-                wasDeleted = mayStore && stored is { Refusal.Kind: RefusalKind.NotFound };
-                why = stored is not null ? wasDeleted ? "it was deleted here" : mayStore ? stored.Refusal?.Detail : null
-                    : uploads.HasFiles ? "the file is missing in the uploads folder, is no picture, or is too small" : null;
+                left.AddUpload(picture.Upload, post.Item, post.Title, why ?? ReasonOf(stored?.Refusal, uploads, mayStore));
+                continue;
             }
 
-            left.AddUpload(picture, post.Item, post.Title, why);
+            var caption = UpdatePictureFields.Caption.Truncate(picture.Caption ?? "");
+            if (caption.Length < picture.Caption?.Length)
+            {
+                left.Add(post, $"the end of this long caption is not taken: {picture.Caption}");
+            }
+
+            taken.Add(new(id, caption));
+            figures.AddRange(picture.Figures);
+            uploads.Take(picture.Upload, string.Create(CultureInfo.InvariantCulture, $"/pictures/{id}-{stored.Value.Picture.Width}.jpg"));
         }
 
-        return taken;
+        return (taken, figures);
     }
 
-    /// <summary>The picture; null if there is no such file.</summary>
-    private async Task<Outcome<PictureView>?> Stored(
-        PictureId id, WordPressItem upload, OrganisationId owner, Uploads uploads, int narrowest, CancellationToken cancellation)
+    private static string? ReasonOf(Refusal? refusal, Uploads uploads, bool mayStore) => refusal switch
     {
-        if (await grains.Picture(id).Get(cancellation) is { Succeeded: true } known)
+        _ when !mayStore => "staff have changed the post here, or erased from it",
+        { Kind: RefusalKind.NotFound } => "it was deleted here",
+        not null => refusal.Detail,
+        _ => uploads.HasFiles ? "the file is missing in the uploads folder, is no picture, or is too small" : null,
+    };
+
+    /// <summary>The picture; null if there is no such file, or if it is an icon.</summary>
+    private async Task<Outcome<PictureView>?> Stored(
+        PictureId id, PostPicture picture, OrganisationId owner, Uploads uploads, bool mayStore, CancellationToken cancellation)
+    {
+        var narrowest = picture.MayBeIcon ? Narrowest : 1;
+        var known = await grains.Picture(id).Get(cancellation);
+        if (known.Succeeded || !mayStore)
         {
-            return known;
+            return known.Value?.Picture.Width < narrowest ? null : known;
         }
 
-        if (uploads.FileOf(upload.Upload!) is not { } file
-            || await encode(await File.ReadAllBytesAsync(file, cancellation), cancellation) is not [.., var largest] files || largest.Width < narrowest)
+        var file = uploads.FileOf(picture.Upload.Upload!);
+        var sizes = file is null ? [] : await encode(await File.ReadAllBytesAsync(file, cancellation), cancellation);
+        if (sizes.IsEmpty || sizes[^1].Width < narrowest)
         {
             return null;
         }
 
-        Command command = new(Caller.System, $"{WrittenHere.Prefix}picture:{id}", "");
-        PictureCaption caption = new(PictureCaptionFields.Alt.Truncate(ImportedSite.Plain(upload.Upload!.Alt ?? "")));
-        var stored = await grains.Picture(id).Store(command, owner, caption, files, cancellation);
-        Interlocked.Add(ref _added, stored.Succeeded ? 1 : 0);
-        return stored;
+        // Several posts can have the same picture, and are imported at the same time.
+        return await _stored.GetOrAdd(id, _ => new(Store)).Value;
+
+        async Task<Outcome<PictureView>?> Store()
+        {
+            Command command = new(Caller.System, $"{WrittenHere.Prefix}picture:{id}", "");
+            PictureCaption caption = new(PictureCaptionFields.Alt.Truncate(picture.Alt));
+            var stored = await grains.Picture(id).Store(command, owner, caption, sizes, cancellation);
+            Interlocked.Add(ref _added, stored.Succeeded ? 1 : 0);
+            return stored;
+        }
     }
 }

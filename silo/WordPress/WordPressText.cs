@@ -30,6 +30,7 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
         Shortcodes shortcodes = new();
         SortedSet<string> missing = new(StringComparer.Ordinal);
         var html = Media().Replace(shortcodes.Replace(Computed().Replace(text, it => LinkOf(it, missing))), LinkTo);
+        html = Cover().Replace(html, "$0<img src=\"$1\">");
         return new(
             text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : Paragraphs(html), [.. shortcodes.Pictures], shortcodes.ShowsAllPictures,
             [.. shortcodes.Unknown, .. missing]) { Restriction = WordPress.Restriction.In(stored) ?? WordPress.Restriction.In(text) };
@@ -97,6 +98,10 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
 
     [GeneratedRegex(@"^(?:https?:)?//(?:www\.)?youtube(?:-nocookie)?\.com/embed/([\w-]+).*$", RegexOptions.IgnoreCase)]
     private static partial Regex Film();
+
+    /// <summary>A cover block that shows its picture as a background.</summary>
+    [GeneratedRegex("""<div\b[^<>]*\bwp-block-cover[^<>]*background-image:\s*url\('?([^\s"'()<>]+)[^<>]*>""")]
+    private static partial Regex Cover();
 
     [GeneratedRegex("<!--.*?-->", RegexOptions.Singleline)]
     private static partial Regex Comment();

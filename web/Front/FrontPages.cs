@@ -3,10 +3,10 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Feeds;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Front;
 
@@ -18,18 +18,18 @@ namespace NetworkBackend.Web.Front;
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record ShownFront(
     ImmutableArray<Door> Doors, ImmutableArray<Occurrence> Soon, FeedEntry? First, ImmutableArray<FeedEntry> Others,
-    ImmutableArray<SignedConsultation> Consultations);
+    ImmutableArray<SignedConsultation> Consultations)
+{
+    /// <summary>The regional centres with their newest items.</summary>
+    public ImmutableArray<RegionalNews> Regional { get; init; } = [];
+}
 
 /// <summary>Renders the front page.</summary>
 internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
     private const int ActivitiesShown = 6;
     private const int ShownOfADay = 3;
-    private const int SmallStories = 5;
     private const int ConsultationsShown = 2;
-
-    /// <summary>How many updates the stories are chosen from.</summary>
-    private const int LookedThrough = 30;
 
     public ImmutableArray<string> Roots => [];
 
@@ -51,10 +51,14 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         };
         var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
         var consultations = ConsultationPages.Newest(grains, ConsultationsShown, cancellation);
-        var news = await grains.WithoutActivities(await grains.FeedQueries.Page(FeedId.All, long.MaxValue, LookedThrough, cancellation), cancellation);
         var signed = await consultations;
-        var (first, others) = NewsSelection.FrontPage([.. news.Where(it => signed.All(one => one.Submission?.Update != it.Update))], SmallStories);
-        var page = await renderer.Render<FrontPage>(at, new ShownFront(DoorsOnPages.Split(await doors).ToVisit, (await soon).Items, first, others, signed));
+        var news = await FrontNews.Read(grains, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>(), cancellation);
+        var toVisit = DoorsOnPages.Split(await doors).ToVisit;
+        ShownFront front = new(toVisit, (await soon).Items, news.Stories.FirstOrDefault(), [.. news.Stories.Skip(1)], signed)
+        {
+            Regional = news.Regional,
+        };
+        var page = await renderer.Render<FrontPage>(at, front);
         return page.RightUntilChange((await doors).AsSpan());
     }
 }

@@ -18,6 +18,11 @@ internal static class FrontWords
             "Når myndighetene spør, svarer vi sammen",
             "Når styresmaktene spør, svarer vi saman",
             "When the authorities ask, we respond together"];
+        public string MoreAboutNetwork => words["Mer om nettverket", "Meir om nettverket", "More about the network"];
+        public string TheRegionalCentres => words[
+            "De regionale sentrene",
+            "Dei regionale sentera",
+            "The regional centres"];
         public string AllResponses => words["Alle høringssvar", "Alle høyringssvar", "All responses"];
         public string ForSomebodyElse => words[
             "Er du her for noen andre?", "Er du her for nokon andre?", "Are you here for someone else?"];

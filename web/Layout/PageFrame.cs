@@ -42,14 +42,18 @@ public static partial class PageFrame
     /// <param name="name">The name of the site.</param>
     /// <param name="here">The path of the page, to mark it in the menu.</param>
     /// <param name="addressIn">The same page in a language.</param>
-    public static string Top(SiteWords words, string name, string here, Func<SiteWords, string> addressIn)
+    public static string Top(SiteWords words, string name, string here, Func<SiteWords, string> addressIn) =>
+        Top(words, name, SiteFiles.Mark, here, addressIn);
+
+    /// <summary>The same with the network's own logo, as HTML.</summary>
+    internal static string Top(SiteWords words, string name, string logo, string here, Func<SiteWords, string> addressIn)
     {
         var menu = Menu(words, here);
         return $"""
             <a class="skip" href="#innhold">{words.SkipToContent}</a>
             {Icons}
             {HelpBar(words)}<header class="header"><div class="wrap">
-            <a class="brand" href="{new SiteLinks(words.Prefix).Front}">{SiteFiles.Mark}{WebUtility.HtmlEncode(name)}</a>
+            <a class="brand" href="{new SiteLinks(words.Prefix).Front}">{logo}{WebUtility.HtmlEncode(name)}</a>
             <nav class="menu" aria-label="{words.Menu}">{menu}</nav>
             {LanguageLinks.InHeader(words, addressIn)}
             <details><summary>{words.Menu}</summary>{menu}</details>

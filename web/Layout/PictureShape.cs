@@ -8,6 +8,10 @@ internal static class PictureShape
     /// <summary>Photographs are wider than this, relative to their height. Posters and logos are not.</summary>
     private const double Photograph = 1.2;
 
+    /// <summary>Banners and wide logos are wider than this, and would lose their ends.</summary>
+    private const double Banner = 1.9;
+
     /// <summary>Returns the CSS classes of a picture in a list: photographs are cropped around their focal point, posters and logos shown whole.</summary>
-    public static string InFrame(ShownPicture picture) => picture.Width < picture.Height * Photograph ? "thumb whole" : "thumb";
+    public static string InFrame(ShownPicture picture) =>
+        (double)picture.Width / picture.Height is < Photograph or > Banner ? "thumb whole" : "thumb";
 }

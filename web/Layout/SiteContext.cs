@@ -49,6 +49,15 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
         Names.ExceptBy(Centres.Concat(ClosedCentres).Select(it => it.Id), it => it.Key).Select(it => (it.Key, it.Value))
             .OrderBy(it => it.Value, StringComparer.CurrentCulture);
 
+    /// <summary>The logos of centres and members. Empty during an outage, when no picture can be served.</summary>
+    public ImmutableDictionary<OrganisationId, ShownPicture> Logos { get; init; } = ImmutableDictionary<OrganisationId, ShownPicture>.Empty;
+
+    /// <summary>The same for networks.</summary>
+    public ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos { get; init; } = ImmutableDictionary<NetworkId, ShownPicture>.Empty;
+
+    /// <summary>The logo of the site: that of the national network.</summary>
+    public ShownPicture? SiteLogo => NationalNetwork is { } network ? NetworkLogos.GetValueOrDefault(network.Id) : null;
+
     /// <summary>All networks, by id.</summary>
     public ImmutableArray<NetworkView> Networks { get; init; } = [];
 

@@ -2,14 +2,15 @@ using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Web.Layout;
 
-/// <summary>Knows the names of all centres, members and networks. It reads them again only when one of them has changed. Thread-safe.</summary>
+/// <summary>Knows the names and logos of all centres, members and networks. It reads them again only when one of them has changed. Thread-safe.</summary>
 internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISingleton
 {
     private static readonly ImmutableArray<string> changes =
-        ["centre.created", "centre.changed", "hours.changed", "member.created", "member.changed", "network.created", "network.changed"];
+        ["centre.created", "centre.changed", "hours.changed", "member.created", "member.changed", "network.created", "network.changed", "picture.removed"];
 
     private Names? known;
 
@@ -26,7 +27,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
             Volatile.Write(ref known, names = await Read(version, cancellation));
         }
 
-        at = at with { FormerRegions = names.FormerRegions };
+        at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
         return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
     }
 
@@ -38,11 +39,23 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var centres = await asked;
         var all = centres.Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
             .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
+        var logos = centres.Select(it => (it.Id, it.Profile.Logo)).Concat((await members).Select(it => (it.Id, it.Profile.Logo)));
+        var networkLogos = (await networks).Select(it => (it.Id, it.Profile.Logo));
         return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
-            await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation));
+            await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation),
+            await Find(logos, cancellation), await Find(networkLogos, cancellation));
+    }
+
+    /// <summary>The logos that are not deleted.</summary>
+    private async Task<ImmutableDictionary<TId, ShownPicture>> Find<TId>(
+        IEnumerable<(TId Id, PictureId? Logo)> owners, CancellationToken cancellation) where TId : notnull
+    {
+        var pictures = await grains.PictureQueries.Find([.. owners.Select(it => it.Logo).OfType<PictureId>()], cancellation);
+        return owners.Join(pictures, it => it.Logo, it => it.Id, (owner, logo) => KeyValuePair.Create(owner.Id, logo)).ToImmutableDictionary();
     }
 
     private sealed record Names(
         (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
-        ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions);
+        ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions, ImmutableDictionary<OrganisationId, ShownPicture> Logos,
+        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos);
 }

@@ -12,6 +12,11 @@ internal static class DoorWords
     {
         public string OpenToday => words["Åpent i dag", "Ope i dag", "Open today"];
         public string WhereToGo => words["Steder å gå", "Stader å gå", "Places to go"];
+
+        /// <summary>Promises open doors only if all of them are.</summary>
+        public string HeadingOf(IEnumerable<Door> doors) =>
+            doors.Any() && doors.All(it => it.State == DoorState.Open) ? words.OpenToday : words.WhereToGo;
+
         public string WhereAreYou => words[
             "Hvor er du? Skriv sted eller postnummer",
             "Kvar er du? Skriv stad eller postnummer",

@@ -27,6 +27,7 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Language">The language of the title and summary.</param>
 /// <param name="Origin">Whether it was written here or imported.</param>
 /// <param name="Picture">Its main picture.</param>
+/// <param name="Pictures">All its pictures, if it has several, or a caption or credit. Not for the centres of the wall.</param>
 /// <param name="PinnedUntil">Until when it is pinned. Only for entries in <c>pinned</c>.</param>
 /// <param name="Page">The path of its page on the public site. Only for public updates.</param>
 /// <param name="Members">The member organisations that stand behind it.</param>
@@ -50,6 +51,7 @@ internal sealed record FeedEntryResponse(
     string? Language,
     Origin Origin,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ShownPictureResponse? Picture,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FigureResponse>? Pictures,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? PinnedUntil,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page)
 {
@@ -75,6 +77,7 @@ internal sealed record FeedEntryResponse(
             Language: text?.Language,
             Origin: entry.IsImported ? Origin.Imported : Origin.Native,
             Picture: entry.Picture is { } picture ? ShownPictureResponse.From(picture) : null,
+            Pictures: entry.Gallery.IsEmpty ? null : [.. entry.Gallery.Select(FigureResponse.From)],
             PinnedUntil: null,
             Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null);
     }

@@ -33,8 +33,16 @@ internal abstract record UpdateContentRequest
 
     public Audience Audience { get; init; }
 
-    /// <summary>The id of the main picture, which must belong to the owner.</summary>
+    /// <summary>The id of the main picture, which must belong to the owner. It replaces the first of <c>pictures</c>.</summary>
     public PictureId? Picture { get; init; }
+
+    /// <summary>Its pictures in their order. The first is the main picture.</summary>
+    [MaxLength(UpdatePicture.Most)]
+    public ImmutableArray<UpdatePictureRecord> Pictures { get; init; } = [];
+
+    /// <summary>Who wrote the update.</summary>
+    [StringLength(UpdateContentLimits.Byline)]
+    public string? Byline { get; init; }
 
     /// <summary>The ids of its files, which must belong to the owner, see <c>POST /v1/files</c>.</summary>
     [MaxLength(20), Distinct]
@@ -60,13 +68,14 @@ internal abstract record UpdateContentRequest
 
     protected UpdateDraft DraftOf(OrganisationId owner, ImmutableArray<TextRecord> texts)
     {
-        UpdateContent content = new([.. texts.Select(it => it.ToText())], Topics, Tags, Networks, Audience, Picture)
+        UpdateContent content = new([.. texts.Select(it => it.ToText())], Topics, Tags, Networks, Audience)
         {
             Media = [.. Media.Select(it => it.ToLink())],
             Material = Material?.ToMaterial(),
             OriginalUrl = OriginalUrl is "" ? null : OriginalUrl,
             OriginalDate = OriginalDateAttribute.Read(OriginalDate),
         };
+        content = content.WithPictures(Pictures.Select(it => it.ToPicture())).WithLead(Picture).WithByline(Byline);
         return new(owner, content, InviteCentres) { Files = Files, InviteMembers = InviteMembers };
     }
 }

@@ -130,9 +130,17 @@ internal sealed record UpdatePatch : IMergePatch
     [OneOf("public", "members")]
     public string? Audience { get; init; }
 
-    /// <summary>The id of another picture of the owner. An empty string removes the picture.</summary>
+    /// <summary>The id of a picture of the owner, which replaces the first picture. An empty string removes the first picture.</summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
+
+    /// <summary>All pictures in their order. Those that you leave out are removed.</summary>
+    [MaxLength(UpdatePicture.Most)]
+    public ImmutableArray<UpdatePictureRecord>? Pictures { get; init; }
+
+    /// <summary>Who wrote the update. An empty string removes the byline.</summary>
+    [StringLength(UpdateContentLimits.Byline)]
+    public string? Byline { get; init; }
 
     /// <summary>The ids of all its files. Those that you leave out are removed. A new version of a file takes the place of the old one.</summary>
     [MaxLength(20), Distinct]
@@ -182,6 +190,8 @@ internal sealed record UpdatePatch : IMergePatch
         Kind = KindOf(NewContent is true),
         InviteMembers = InviteMembers ?? [],
         Files = Files,
+        Pictures = Pictures is { } pictures ? [.. pictures.Select(it => it.ToPicture())] : null,
+        Byline = Byline,
         Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
         Material = IsMaterial is false ? null : Material?.ToMaterial(),
         OriginalUrl = OriginalUrl,

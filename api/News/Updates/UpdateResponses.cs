@@ -77,6 +77,8 @@ internal sealed record UpdateResponse(
     ImmutableArray<NetworkId> Networks,
     Audience Audience,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PictureId? Picture,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<UpdatePictureRecord>? Pictures,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
     ImmutableArray<RedactionResponse> Redactions,
     ImmutableArray<ConsentResponse> Centres,
     ImmutableArray<ConsentResponse> Members,
@@ -147,6 +149,8 @@ internal sealed record UpdateResponse(
         Networks: view.Content.Networks,
         Audience: view.Content.Audience,
         Picture: view.Content.Picture,
+        Pictures: UpdatePictureRecord.AllOf(view.Content),
+        Byline: view.Content.Byline,
         Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
         Centres: ConsentResponse.OfCentres(view.Centres),
         Members: ConsentResponse.OfMembers(view.Centres),
@@ -186,6 +190,8 @@ internal sealed record RevisionResponse(
     ImmutableArray<string> Topics,
     ImmutableArray<string> Tags,
     ImmutableArray<NetworkId> Networks,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<UpdatePictureRecord>? Pictures,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files)
 {
     public static RevisionResponse From(UpdateRevision revision) => new(
@@ -198,5 +204,7 @@ internal sealed record RevisionResponse(
         Topics: revision.Content.Topics,
         Tags: revision.Content.Tags,
         Networks: revision.Content.Networks,
+        Pictures: UpdatePictureRecord.AllOf(revision.Content),
+        Byline: revision.Content.Byline,
         Files: UpdateResponse.FilesOf(revision.Content));
 }

@@ -17,11 +17,16 @@ internal sealed partial record CentrePatch : IMergePatch
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Picture { get; init; }
 
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
     public CentreProfile ToProfile(CentreRequest current) => (ApplyTo(current) with
     {
         Board = Board?.ApplyTo(current.Board ?? new()) ?? current.Board,
         Contact = Contact?.ApplyTo(current.Contact ?? new()),
         Picture = Picture,
+        Logo = Logo,
     }).ToProfile();
 }
 

@@ -64,6 +64,10 @@ internal sealed partial record CentreRequest : IIdentified
     [OneOf("nb", "nn")]
     public string? Language { get; init; }
 
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
     public CentreProfile ToProfile() =>
         AddTextsTo(new(
             Kind: Kind,
@@ -77,7 +81,8 @@ internal sealed partial record CentreRequest : IIdentified
             Board: Board?.ToBoard(),
             Contact: Contact?.ToContact(),
             Picture: Picture is null ? null : new(Picture),
-            Language: Language));
+            Language: Language,
+            Logo: Logo is null ? null : new(Logo)));
 }
 
 /// <summary>The texts of all earlier profiles are erased permanently. Correct the current one first.</summary>
@@ -178,6 +183,10 @@ internal sealed partial record CentreResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Closed,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrganisationId? Successor) : ITagged
 {
+    /// <summary>The id of the picture that is its logo.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PictureId? Logo { get; private init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -211,6 +220,6 @@ internal sealed partial record CentreResponse(
             Language: profile.Language,
             Closed: view.Closing?.At,
             Successor: view.Closing?.Successor)
-        { Tag = EntityTag.Of(view.Version, view.IsTermOver ? "term-over" : null) }.WithTextsOf(profile);
+        { Logo = profile.Logo, Tag = EntityTag.Of(view.Version, view.IsTermOver ? "term-over" : null) }.WithTextsOf(profile);
     }
 }

@@ -42,5 +42,5 @@ internal sealed class MemberEndpoints : IEndpoints
         MergePatches.Apply(
             write.Command, () => grains.Member(id).Get(cancellation), MemberResponse.From,
             async (Command command, MemberRequest current) =>
-                (await grains.Member(id).Put(command, write.Body.ApplyTo(current).ToProfile(), cancellation)).ToResult(MemberResponse.From));
+                (await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(MemberResponse.From));
 }

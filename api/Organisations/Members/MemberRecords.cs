@@ -11,6 +11,7 @@ using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Members;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Members;
 
@@ -56,7 +57,12 @@ internal sealed partial record MemberRequest : IIdentified
     /// <summary>The last day on which the municipality number is valid.</summary>
     public DateOnly? MunicipalityTo { get; init; }
 
-    public MemberProfile ToProfile() => AddTextsTo(new(EnumNames.Of(Kind), Name, OrganisationNumber, Municipality, MunicipalityFrom, MunicipalityTo));
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
+    public MemberProfile ToProfile() => AddTextsTo(
+        new(EnumNames.Of(Kind), Name, OrganisationNumber, Municipality, MunicipalityFrom, MunicipalityTo, Logo: Logo is null ? null : new(Logo)));
 }
 
 /// <summary>A member organisation.</summary>
@@ -65,6 +71,10 @@ internal sealed partial record MemberResponse(
     OrganisationId Id, MemberKind Kind, string Name, string? OrganisationNumber, string? Municipality, DateOnly? MunicipalityFrom,
     DateOnly? MunicipalityTo) : ITagged
 {
+    /// <summary>The id of the picture that is its logo.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PictureId? Logo { get; private init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -73,6 +83,7 @@ internal sealed partial record MemberResponse(
             view.Id, EnumNames.Read<MemberKind>(view.Profile.Kind), view.Profile.Name, view.Profile.OrganisationNumber, view.Profile.Municipality,
             view.Profile.MunicipalityFrom, view.Profile.MunicipalityTo)
         {
+            Logo = view.Profile.Logo,
             Tag = EntityTag.Of(view.Version),
         }.WithTextsOf(view.Profile);
 }
@@ -97,4 +108,11 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBound, IEndpoint
 
 /// <summary>A change to a member organisation, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
 [PatchOf<MemberRequest>(nameof(MemberRequest.Id))]
-internal sealed partial record MemberPatch : IMergePatch;
+internal sealed partial record MemberPatch : IMergePatch
+{
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
+    public MemberProfile ToProfile(MemberRequest current) => (ApplyTo(current) with { Logo = Logo }).ToProfile();
+}

@@ -45,5 +45,5 @@ internal sealed class NetworkEndpoints : IEndpoints
         MergePatches.Apply(
             write.Command, () => grains.Network(id).Get(cancellation), NetworkResponse.Of,
             async (Command command, NetworkRequest current) =>
-                (await grains.Network(id).Put(command, write.Body.ApplyTo(current).ToProfile(), cancellation)).ToResult(NetworkResponse.Of));
+                (await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(NetworkResponse.Of));
 }

@@ -7,6 +7,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Networks;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Api.Networks;
 
@@ -41,7 +42,12 @@ internal sealed partial record NetworkRequest : IIdentified
     /// <summary>Ignored. Accepted so that a response can be sent back unchanged; the state follows from the last day.</summary>
     public NetworkState? State { get; init; }
 
-    public NetworkProfile ToProfile() => AddTextsTo(new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish));
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
+    public NetworkProfile ToProfile() => AddTextsTo(
+        new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo)));
 }
 
 /// <summary>Whether a network is still active.</summary>
@@ -59,6 +65,10 @@ internal sealed partial record NetworkResponse(
     /// <summary>True if members that are not centres may own new items in the network.</summary>
     public bool MembersPublish { get; private init; }
 
+    /// <summary>The id of the picture that is its logo.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PictureId? Logo { get; private init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -69,10 +79,18 @@ internal sealed partial record NetworkResponse(
             view.IsClosed ? NetworkState.Closed : NetworkState.Active)
         {
             MembersPublish = view.Profile.MembersPublish is true,
+            Logo = view.Profile.Logo,
             Tag = EntityTag.Of(view.Version, view.IsClosed ? "closed" : null),
         }.WithTextsOf(view.Profile);
 }
 
 /// <summary>A change to a network, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>
 [PatchOf<NetworkRequest>(nameof(NetworkRequest.Id), nameof(NetworkRequest.State))]
-internal sealed partial record NetworkPatch : IMergePatch;
+internal sealed partial record NetworkPatch : IMergePatch
+{
+    /// <summary>The id of a picture of your organisation. Omit the field to keep the logo, or send an empty string to remove it.</summary>
+    [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
+    public string? Logo { get; init; }
+
+    public NetworkProfile ToProfile(NetworkRequest current) => (ApplyTo(current) with { Logo = Logo }).ToProfile();
+}

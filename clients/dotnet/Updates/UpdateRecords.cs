@@ -11,6 +11,8 @@ public sealed record Update(
     DateTimeOffset Created, DateTimeOffset? PublishAt, DateTimeOffset? Published, DateTimeOffset? Revised) : Versioned
 {
     public IReadOnlyList<CentreConsent>? Members { get; init; }
+    public IReadOnlyList<UpdatePicture>? Pictures { get; init; }
+    public string? Byline { get; init; }
     public string? OriginalUrl { get; init; }
     public DateTimeOffset? OriginalDate { get; init; }
 
@@ -54,6 +56,11 @@ public abstract record UpdateFields : ApiObject
     public IReadOnlyList<string>? InviteCentres { get; init; }
 
     public IReadOnlyList<string>? InviteMembers { get; init; }
+
+    /// <summary>Up to 30. The first is the main picture.</summary>
+    public IReadOnlyList<UpdatePicture>? Pictures { get; init; }
+
+    public string? Byline { get; init; }
 
     /// <summary>Where it was first published.</summary>
     public string? OriginalUrl { get; init; }
@@ -118,3 +125,5 @@ public sealed record ConsentAnswer(string Answer, string? Comment = null)
     public static ConsentAnswer Decline { get; } = new("decline");
     public static ConsentAnswer Withdraw { get; } = new("withdraw");
 }
+
+public sealed record UpdatePicture(string Id, string? Caption = null, string? Credit = null);

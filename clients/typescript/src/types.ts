@@ -124,6 +124,8 @@ export interface Update {
     comment?: string;
   }[];
   members?: Update["centres"];
+  pictures?: { id: string; caption?: string; credit?: string }[];
+  byline?: string;
   originalUrl?: string;
   originalDate?: string;
   picture?: string;
@@ -147,6 +149,9 @@ type UpdateFields = {
   /** Centres to ask to co-publish it. Earlier invitations stay. */
   inviteCentres?: string[];
   inviteMembers?: string[];
+  /** Up to 30. The first is the main picture. */
+  pictures?: { id: string; caption?: string; credit?: string }[];
+  byline?: string;
   /** Where it was first published. */
   originalUrl?: string;
   /** When it was first published. It sorts the update, and is fixed at publication. */

@@ -28,6 +28,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Returns the activity, or <c>activity.not_found</c> if the caller may not see it yet.</summary>
     [Alias("get")] Task<Outcome<ActivityView>> Get(Caller by, CancellationToken cancellation);
 
+    /// <summary>Gives the announcement the organisers' current names, unless staff have edited its text. False if it has to be tried again.</summary>
+    [Alias("refresh-announcement")] Task<bool> RefreshAnnouncement(CancellationToken cancellation);
+
     /// <summary>Returns the activity with its history of format and schedule changes.</summary>
     [Alias("account")] Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation);
 

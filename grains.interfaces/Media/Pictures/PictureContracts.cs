@@ -39,6 +39,10 @@ public sealed partial record PictureCaption(
     int FocusX = 50,
     int FocusY = 50);
 
+/// <summary>The alternative text that a picture is to have.</summary>
+[GenerateSerializer, Immutable, Alias("alt-text")]
+public sealed partial record AltText(PictureId Picture, string Text);
+
 /// <summary>A picture in one size, as JPEG without metadata about place and time.</summary>
 /// <param name="Width">In pixels.</param>
 /// <param name="Height">In pixels.</param>

@@ -50,6 +50,10 @@ public sealed partial record FeedEntry(
     /// <summary>Those of <see cref="Centres"/> that are member organisations.</summary>
     [Id(0)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
+
+    /// <summary>Its pictures; empty if it has only a lead picture without caption and credit.</summary>
+    [Id(30)]
+    public ImmutableArray<Figure> Gallery { get; init; } = [];
 }
 
 /// <summary>The newest entries of a feed, without gaps.</summary>

@@ -84,6 +84,9 @@ public interface IFeedQueries : IGrainWithStringKey
     /// </summary>
     [Alias("changed")] Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
 
+    /// <summary>Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.</summary>
+    [Alias("newest")] Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
+
     /// <summary>Returns the front page: the newest joint updates, and all centres by id with their newest update.</summary>
     [Alias("wall")] Task<Wall> Wall(CancellationToken cancellation);
 

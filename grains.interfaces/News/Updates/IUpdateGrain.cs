@@ -5,6 +5,7 @@ using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 
 namespace NetworkBackend.Updates;
@@ -65,6 +66,9 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// one transaction. A picture stays if something else shows it. Idempotent.
     /// </summary>
     [Alias("erase-earlier")] Task<Outcome<UpdateView>> EraseEarlier(Command command, int? revision, CancellationToken cancellation);
+
+    /// <summary>Drops a deleted picture, and erases its captions and credits in all revisions. Idempotent.</summary>
+    [Alias("forget-picture")] Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation);
 
     /// <summary>
     /// Withdraws the update if it is not withdrawn yet, and redacts all its revisions. A repeated command completes an interrupted one. With the version that

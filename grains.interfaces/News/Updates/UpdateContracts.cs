@@ -126,6 +126,17 @@ public sealed partial record UpdateContent(
     Audience Audience = Audience.Public,
     PictureId? Picture = null)
 {
+    /// <summary>
+    /// Its pictures; empty if it has only a lead picture without caption and credit. Use <see cref="UpdatePictures"/>
+    /// to read and change them.
+    /// </summary>
+    [Id(30)]
+    public ImmutableArray<UpdatePicture> Gallery { get; init; } = [];
+
+    /// <summary>Who wrote it.</summary>
+    [Id(31), Text(200, ErasedBy.Redaction, Public = true)]
+    public string? Byline { get; init; }
+
     /// <summary>Its files, in their order. In a request, only their ids count.</summary>
     [Id(0)]
     public ImmutableArray<AttachedFile> Files { get; init; } = [];
@@ -160,6 +171,10 @@ public sealed partial record UpdateDraft(
     OrganisationId Owner, UpdateContent Content, ImmutableArray<OrganisationId> Invite, DateTimeOffset? FirstPublished = null, Moment? PublishAt = null,
     PartSource? Source = null, bool Publish = false)
 {
+    /// <summary>New alternative texts of its pictures, saved in the same transaction.</summary>
+    [Id(30)]
+    public ImmutableArray<AltText> AltTexts { get; init; } = [];
+
     /// <summary>The files of the owner to attach, in their order.</summary>
     [Id(0)]
     public ImmutableArray<FileId> Files { get; init; } = [];
@@ -189,7 +204,7 @@ public sealed partial record UpdateDraft(
 /// <param name="Invite">Additional centres to invite.</param>
 /// <param name="Audience">Who may read it; fixed once it is published or another centre is invited.</param>
 /// <param name="Picture">The new lead picture.</param>
-/// <param name="HasNoPicture">True to remove the picture.</param>
+/// <param name="HasNoPicture">True to remove the lead picture.</param>
 /// <param name="Kind">What the change means for co-publishers.</param>
 [GenerateSerializer, Immutable, Alias("update-change")]
 public sealed partial record UpdateChange(
@@ -203,6 +218,18 @@ public sealed partial record UpdateChange(
     bool HasNoPicture = false,
     UpdateChangeKind Kind = UpdateChangeKind.Correction)
 {
+    /// <summary>New alternative texts of its pictures, saved in the same transaction.</summary>
+    [Id(30)]
+    public ImmutableArray<AltText> AltTexts { get; init; } = [];
+
+    /// <summary>All pictures. <see cref="Picture"/> and <see cref="HasNoPicture"/> then apply to the first one.</summary>
+    [Id(31)]
+    public ImmutableArray<UpdatePicture>? Pictures { get; init; }
+
+    /// <summary>Who wrote it; empty to remove that.</summary>
+    [Id(32)]
+    public string? Byline { get; init; }
+
     /// <summary>All files.</summary>
     [Id(0)]
     public ImmutableArray<FileId>? Files { get; init; }

@@ -74,6 +74,7 @@ public sealed partial record ContactChange(string? Telephone = null, string? Add
 /// <param name="Contact">Contact details. In a change, null keeps the current ones and <see cref="CentreContact.None"/> removes them.</param>
 /// <param name="Picture">A picture. In a change, null keeps the current one and an empty id removes it.</param>
 /// <param name="Language">The language that the centre writes in, <c>nb</c> or <c>nn</c>. Null means <c>nb</c>; in a change, it keeps the current one.</param>
+/// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 [GenerateSerializer, Immutable, Alias("centre-profile")]
 public sealed partial record CentreProfile(
     CentreKind Kind,
@@ -87,7 +88,8 @@ public sealed partial record CentreProfile(
     Board? Board,
     CentreContact? Contact = null,
     PictureId? Picture = null,
-    string? Language = null);
+    string? Language = null,
+    PictureId? Logo = null);
 
 /// <summary>The end of a centre. It leaves every list, and its history stays.</summary>
 /// <param name="At">When it was closed.</param>

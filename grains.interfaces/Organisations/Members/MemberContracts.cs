@@ -4,6 +4,7 @@ using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Members;
 
@@ -22,6 +23,7 @@ public readonly partial record struct OrganisationId(string Value);
 /// <param name="Summary">What the organisation does. A change erases the earlier text.</param>
 /// <param name="Site">The URL of its website.</param>
 /// <param name="RecoveryContacts">Its recovery contacts, and how to reach them. A change erases the earlier text.</param>
+/// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 [GenerateSerializer, Immutable, Alias("member-profile")]
 public sealed partial record MemberProfile(
     string Kind,
@@ -35,7 +37,8 @@ public sealed partial record MemberProfile(
     [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)]
     string? Site = null,
     [Text(4000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
-    string? RecoveryContacts = null);
+    string? RecoveryContacts = null,
+    PictureId? Logo = null);
 
 /// <summary>A member organisation, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>

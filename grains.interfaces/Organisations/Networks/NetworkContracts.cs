@@ -6,6 +6,7 @@ using NetworkBackend.Ids;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Networks;
 
@@ -35,6 +36,7 @@ public enum NetworkKind
 /// <param name="Purpose">What the network is for. A change erases the earlier text.</param>
 /// <param name="Contact">Whom to contact about the network. A change erases the earlier text.</param>
 /// <param name="MembersPublish">True if members that are not centres may own items in it. In a change, null keeps it.</param>
+/// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
 [GenerateSerializer, Immutable, Alias("network-profile")]
 public sealed partial record NetworkProfile(
     NetworkKind Kind,
@@ -46,7 +48,8 @@ public sealed partial record NetworkProfile(
     string? Purpose = null,
     [Text(1000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
     string? Contact = null,
-    bool? MembersPublish = null);
+    bool? MembersPublish = null,
+    PictureId? Logo = null);
 
 /// <summary>A network, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>

@@ -249,6 +249,8 @@ internal sealed partial class ActivityGrain(
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
+    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.Refresh(Id, Journal, cancellation);
+
     private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
         var concerned = before.Seats.All.Values.Where(it => it.TakesPart)

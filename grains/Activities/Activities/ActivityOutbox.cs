@@ -48,6 +48,10 @@ internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFact
         return false;
     }
 
+    /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
+    public Task<bool> Refresh(ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation) =>
+        updates.Refresh(id, journal, cancellation);
+
     private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
         (version, message) => message == AskParticipants
             ? grains.Evaluation(id).AskParticipants(journal.Durable.State.Owner, CancellationToken.None)

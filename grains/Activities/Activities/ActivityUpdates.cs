@@ -12,7 +12,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Activities;
 
 /// <summary>Maintains the joint updates that announce activities.</summary>
-internal sealed partial class ActivityUpdates(IGrainFactory grains, IEventStore store, ILogger<ActivityUpdates> log) : ISingleton
+internal sealed partial class ActivityUpdates(
+    IGrainFactory grains, IEventStore store, IReadModel readModel, ILogger<ActivityUpdates> log) : ISingleton
 {
     private const int AtOnce = 20;
 

@@ -10,48 +10,53 @@ namespace NetworkBackend.Pictures;
 /// </summary>
 internal sealed class AltTextChange
 {
-    private static readonly AltTextChange none = new(requested: null);
+    private readonly List<Request> _requested = [];
 
-    private readonly Request? _requested;
+    /// <summary>The new text of a single picture; none without a picture or a text.</summary>
+    public static IEnumerable<AltText> Of(PictureId? picture, string? alt) =>
+        alt is null ? [] : PictureUses.Among(picture).Select(it => new AltText(it, alt));
 
-    private AltTextChange(Request? requested) => _requested = requested;
+    public static Task<AltTextChange> Find(
+        IGrainFactory grains, Caller by, PictureId? picture, string? alt, CancellationToken cancellation) =>
+        Find(grains, by, Of(picture, alt), cancellation);
 
-    /// <summary>Looks up the picture. Nothing changes without a picture or a text, or if it has that text already.</summary>
+    /// <summary>Looks up the pictures. One that has its text already does not change.</summary>
     public static async Task<AltTextChange> Find(
-        IGrainFactory grains, Caller by, PictureId? picture, string? alt, CancellationToken cancellation)
+        IGrainFactory grains, Caller by, IEnumerable<AltText> texts, CancellationToken cancellation)
     {
-        if (alt is null || picture is not { Value.Length: > 0 } id)
+        AltTextChange change = new();
+        foreach (var (picture, alt) in texts)
         {
-            return none;
+            var grain = grains.Picture(picture);
+            var stored = (await grain.Get(cancellation)).Value;
+            if (stored is not null && stored.Picture.Caption.Alt != alt)
+            {
+                change._requested.Add(new(grain, stored, by, alt));
+            }
         }
 
-        var grain = grains.Picture(id);
-        var stored = (await grain.Get(cancellation)).Value;
-        return stored is null || stored.Picture.Caption.Alt == alt ? none : new(new(grain, stored, by, alt));
+        return change;
     }
 
     /// <summary>Adds the change to a decision. A refusal of either refuses both.</summary>
     public Decision<TEvent> AddTo<TEvent>(Decision<TEvent> decision, DateTimeOffset now)
     {
-        if (_requested is not var (grain, stored, by, alt))
+        foreach (var (grain, stored, by, alt) in _requested)
         {
-            return decision;
+            var refusal = by.MayEditFor(stored.Owner)
+                ? PictureCaptionFields.All.Check(new PictureCaption(alt)) : PictureRefusals.NotAnEditor;
+            decision = decision.Unless(refusal) with
+            {
+                Personal = [.. decision.Personal ?? [], StoredPictures.SetAlt(stored.Picture.Id, alt), OutboxCall.To(grain, now)],
+            };
         }
 
-        var refusal = by.MayEditFor(stored.Owner)
-            ? PictureCaptionFields.All.Check(new PictureCaption(alt)) : PictureRefusals.NotAnEditor;
-
-        // The message belongs to no event of the picture, so the time takes the place of a version.
-        var message = Statement.Of($"""
-            INSERT INTO untold (stream, version, message, at)
-            VALUES ({grain.GetGrainId().ToString()}, {now.UtcTicks}, {"{}"}, {now}) ON CONFLICT DO NOTHING
-            """);
-        return decision.Unless(refusal) with { Personal = [StoredPictures.SetAlt(stored.Picture.Id, alt), message] };
+        return decision;
     }
 
-    /// <summary>Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with the old text.</summary>
+    /// <summary>Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.</summary>
     public Task Announce(bool isSaved) =>
-        isSaved && _requested is { } request ? request.Grain.AnnounceCaption(request.By, CancellationToken.None) : Task.CompletedTask;
+        isSaved ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None))) : Task.CompletedTask;
 
     private sealed record Request(IPictureGrain Grain, PictureView Stored, Caller By, string Alt);
 }

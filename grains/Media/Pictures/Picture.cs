@@ -76,6 +76,8 @@ internal static class PictureRefusals
         RefusalKind.Invalid, "picture.owner_not_a_centre", "Give a centre in `owner`, or a member of a network with `membersPublish`.");
     public static Refusal Erased { get; } = new(
         RefusalKind.Gone, "picture.erased", "The picture with this `externalId` was erased, and stays erased. Go on without it.");
+    public static Refusal NoSuchLogo { get; } = new(
+        RefusalKind.Invalid, "picture.no_such_logo", "`logo` is no picture of your organisation. Upload it with `POST /v1/pictures`.");
     public static Refusal Exists { get; } = new(
         RefusalKind.Conflict, "picture.exists", "A picture with this id exists already. Leave the `Idempotency-Key` out, or use a new one for each picture.");
 }

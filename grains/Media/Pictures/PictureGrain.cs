@@ -9,6 +9,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Pictures;
@@ -16,7 +17,7 @@ namespace NetworkBackend.Pictures;
 /// <summary>Reentrant, because it asks the things that show the picture, and they ask for it.</summary>
 [GrainType("picture"), Reentrant]
 internal sealed class PictureGrain(
-    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds)
+    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds, TimeProvider clock)
     : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
 {
     private PictureId Id => new(IdText);
@@ -33,7 +34,8 @@ internal sealed class PictureGrain(
             return await StoredBefore(command.By, cancellation);
         }
 
-        var mayOwn = await GrainFactory.MayOwnMedia(owner, cancellation);
+        // A member that cannot publish still has a logo, which its leaders upload.
+        var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var file in files)
         {
@@ -79,13 +81,34 @@ internal sealed class PictureGrain(
         return true;
     }
 
-    public Task<bool> Tell(CancellationToken cancellation) => AnnounceCaption(Caller.System, cancellation);
+    public async Task<bool> Tell(CancellationToken cancellation)
+    {
+        await Journal.Settled(cancellation);
+        var updates = Journal.Durable.State.IsRemoved ? await PictureUses.Updates(readModel, Id, cancellation) : [];
+        foreach (var update in updates)
+        {
+            if (!await GrainFactory.Update(update).ForgetPicture(Id, cancellation))
+            {
+                return false;
+            }
+        }
+
+        return await AnnounceCaption(Caller.System, cancellation);
+    }
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {
         var followers = await PictureUses.Followers(readModel, Id, isRemoved: true, cancellation);
-        return (await Record(
-            command, it => it.Remove(command.By, followers), AppendExtras.None with { Personal = StoredPictures.Erase(Id) }, cancellation)).Select(_ => Id);
+
+        // Captions can name the people in the picture. The outbox has them erased also after a crash.
+        var extras = AppendExtras.None with { Personal = [.. StoredPictures.Erase(Id), OutboxCall.To(this, clock.Now())] };
+        var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
+        if (outcome.Succeeded)
+        {
+            await Tell(CancellationToken.None);
+        }
+
+        return outcome.Select(_ => Id);
     }
 
     public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation) =>
@@ -118,13 +141,13 @@ internal sealed class PictureGrain(
                 return false;
             }
 
-            var shown = use.Kind switch
+            var isShown = use.Kind switch
             {
-                "update" => (await GrainFactory.Update(new(use.Id)).Get(by, cancellation)).Value?.Content.Picture,
-                "activity" => (await GrainFactory.Activity(new(use.Id)).Get(by, cancellation)).Value?.Profile.Picture,
-                _ => null,
+                "update" => (await GrainFactory.Update(new(use.Id)).Get(by, cancellation)).Value?.Content.Pictures.Any(it => it.Id == Id),
+                "activity" => (await GrainFactory.Activity(new(use.Id)).Get(by, cancellation)).Value?.Profile.Picture == Id,
+                _ => false,
             };
-            if (shown == Id)
+            if (isShown is true)
             {
                 return true;
             }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Pictures;
 
@@ -46,24 +47,36 @@ internal static class PictureUses
         ]);
     }
 
+    /// <summary>The updates that show a picture, or ever did.</summary>
+    public static Task<ImmutableArray<UpdateId>> Updates(IReadModel readModel, PictureId picture, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id FROM picture_use WHERE picture = {picture.Value} AND kind = 'update'",
+            row => new UpdateId(row.Text("id")), cancellation);
+
+    /// <summary>The pictures that are set. An empty id means none, too.</summary>
+    public static IEnumerable<PictureId> Among(params IEnumerable<PictureId?> pictures) =>
+        pictures.OfType<PictureId>().Where(it => it is { Value.Length: > 0 });
+
     public static ImmutableArray<Statement> Rows(
-        string kind, string id, (PictureId? Picture, PictureAudience Audience) before, (PictureId? Picture, PictureAudience Audience) after)
+        string kind, string id, (PictureId? Picture, PictureAudience Audience) before, (PictureId? Picture, PictureAudience Audience) after) =>
+        Rows(kind, id, (Among(before.Picture), before.Audience), (Among(after.Picture), after.Audience));
+
+    public static ImmutableArray<Statement> Rows(
+        string kind, string id, (IEnumerable<PictureId> Pictures, PictureAudience Audience) before,
+        (IEnumerable<PictureId> Pictures, PictureAudience Audience) after)
     {
-        // An empty id means none, too.
-        var (old, picture) = (before.Picture is { Value.Length: > 0 } had ? had.Value : null, after.Picture is { Value.Length: > 0 } has ? has.Value : null);
-        return old == picture && (picture is null || before.Audience == after.Audience) ? [] :
+        var removed = before.Pictures.Except(after.Pictures);
+        var changed = after.Pictures.Except(before.Audience == after.Audience ? before.Pictures : []);
+        return
         [
-            .. old is not null && old != picture
-                ? [Statement.Of($"UPDATE picture_use SET audience = 0 WHERE picture = {old} AND kind = {kind} AND id = {id}")]
-                : ImmutableArray<Statement>.Empty,
-            .. picture is not null
-                ? [Statement.Of($"""
-                    INSERT INTO picture_use (picture, kind, id, audience, widest)
-                    VALUES ({picture}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
-                    ON CONFLICT (picture, kind, id) DO UPDATE SET audience = excluded.audience,
-                      widest = CASE WHEN excluded.widest > picture_use.widest THEN excluded.widest ELSE picture_use.widest END
-                    """)]
-                : ImmutableArray<Statement>.Empty,
+            .. removed.Select(it => Statement.Of(
+                $"UPDATE picture_use SET audience = 0 WHERE picture = {it.Value} AND kind = {kind} AND id = {id}")),
+            .. changed.Select(it => Statement.Of($"""
+                INSERT INTO picture_use (picture, kind, id, audience, widest)
+                VALUES ({it.Value}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
+                ON CONFLICT (picture, kind, id) DO UPDATE SET audience = excluded.audience,
+                  widest = CASE WHEN excluded.widest > picture_use.widest THEN excluded.widest ELSE picture_use.widest END
+                """)),
         ];
     }
 }

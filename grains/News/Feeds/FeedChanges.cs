@@ -69,5 +69,6 @@ internal static class FeedChanges
 
     /// <summary>False if an entry has to change in its feeds. They also show the names of the centres that accepted.</summary>
     private static bool LooksTheSame(Update before, Update after) => after.Feeds.IsEmpty
-        || (before.Revision == after.Revision && before.Readable.Length == after.Readable.Length && before.Accepted.SequenceEqual(after.Accepted));
+        || (before.Revision == after.Revision && before.Said.Picture == after.Said.Picture
+            && before.Readable.Length == after.Readable.Length && before.Accepted.SequenceEqual(after.Accepted));
 }

@@ -114,10 +114,26 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 Count: row.Long("feed_count"),
                 Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)),
             cancellation);
-        var entries = Merged(rows.Select(it => it.Variant).OfType<EntryRow>()).Select(it => it.Entry).ToArray();
+        var merged = await WithGalleries([.. Merged(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
+        var entries = merged.Select(it => it.Entry).ToArray();
         var (version, count, _) = rows.FirstOrDefault();
         var pinned = entries.Where(it => it.PinnedUntil is not null);
         return new(version, count, [.. entries.Take(limit)], IsWhole: entries.Length <= limit, [.. pinned]);
+    }
+
+    /// <inheritdoc cref="IFeedQueries.Newest"/>
+    public async Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation)
+    {
+        var tops = feeds.Select((_, index) => $"""
+            SELECT update_id FROM (
+              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {NewestFirst} LIMIT @p1) newest
+            """);
+
+        // The limit keeps the databases from walking the whole feed for the sake of its order.
+        var wanted = $"{Entries} AND e.update_id IN ({string.Join(" UNION ", tops)}) LIMIT {feeds.Length * limit}";
+        Statement query = new($"{Columns} FROM ({wanted}) e {Texts}", [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]);
+        var variants = await readModel.Query(query, row => VariantOf(row, withBodies: false), cancellation);
+        return [.. Merged(variants).Where(it => !it.IsAway).Select(it => it.Entry)];
     }
 
     /// <summary>The places of the newest entries, newest first.</summary>
@@ -240,7 +256,15 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     {
         var query = wanted with { Sql = $"{Columns}{(withBodies ? Bodies : "")} FROM ({wanted.Sql}) e {Texts}" };
         var variants = await readModel.Query(query, row => VariantOf(row, withBodies), cancellation);
-        return [.. Merged(variants)];
+        return await WithGalleries([.. Merged(variants)], cancellation);
+    }
+
+    private async Task<ImmutableArray<EntryRow>> WithGalleries(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
+    {
+        var pictured = rows.Where(it => it.Entry.Picture is not null).Select(it => it.Entry.Update);
+        var galleries = await GalleryRows.Read(readModel, pictured, cancellation);
+        return galleries.Count == 0 ? rows
+            : [.. rows.Select(it => it with { Entry = it.Entry with { Gallery = [.. galleries[it.Entry.Update]] } })];
     }
 
     /// <summary>The database has a row for each language of an entry.</summary>

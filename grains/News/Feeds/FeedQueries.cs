@@ -47,6 +47,9 @@ internal sealed class FeedQueries(
         [.. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(
             it => new FeedChange(it.IsAway ? it.Entry with { Texts = [] } : it.Entry, it.IsAway))];
 
+    public Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation) =>
+        entries.Newest(feeds, limit, cancellation);
+
     public async Task<Wall> Wall(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

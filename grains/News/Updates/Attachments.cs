@@ -6,8 +6,8 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>
-/// What an update has besides its text: the names of its files, and links to films and sound. Names and links can say something about people, so they are
-/// stored as one more text, and are erased with the others.
+/// What an update has besides its text: its byline, the names of its files, and links to films and sound. Names and links can say something about people,
+/// so they are stored as one more text, and are erased with the others.
 /// </summary>
 internal sealed record Attachments(ImmutableArray<AttachedFile> Files, ImmutableArray<MediaLink> Media)
 {
@@ -19,11 +19,13 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
     /// <summary>Where the update was first published. The URL can contain its title.</summary>
     public string? OriginalUrl { get; init; }
 
+    public string? Byline { get; init; }
+
     /// <summary>Reads the stored text; nothing if there is none, or if it was erased.</summary>
     public static Attachments Of(string? stored) => string.IsNullOrEmpty(stored) ? None : JournalJson.Read<Attachments>(stored);
 
     /// <summary>The text to store; null if there is nothing.</summary>
     public static StoredText? Of(UpdateContent content) =>
-        content.Files.IsDefaultOrEmpty && content.Media.IsDefaultOrEmpty && content.OriginalUrl is null ? null
-        : WrittenText.Salted(JournalJson.Write(new Attachments(content.Files, content.Media) { OriginalUrl = content.OriginalUrl }));
+        content.Files.IsDefaultOrEmpty && content.Media.IsDefaultOrEmpty && content.OriginalUrl is null && content.Byline is null ? null
+        : WrittenText.Salted(JournalJson.Write(new Attachments(content.Files, content.Media) { OriginalUrl = content.OriginalUrl, Byline = content.Byline }));
 }

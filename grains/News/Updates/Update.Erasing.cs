@@ -18,6 +18,20 @@ internal sealed partial record Update
         : revision < 1 || revision > Revision ? UpdateRefusals.NoRevision
         : Decision.AlreadySo;
 
+    /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
+    /// <param name="picture">The picture.</param>
+    /// <param name="writings">Every content that the update has had.</param>
+    /// <param name="reasonHash">The hash of the reason's text.</param>
+    /// <param name="now">The current time.</param>
+    public TextsRedacted? RedactionOf(
+        PictureId picture, IEnumerable<ContentHashes> writings, string reasonHash, DateTimeOffset now)
+    {
+        var uses = writings.SelectMany(it => it.Pictures()).Where(it => it.Id == picture);
+        ImmutableArray<string> captions = [.. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it))];
+        var isInGallery = (Said.Gallery ?? []).Any(it => it.Id == picture);
+        return isInGallery || !captions.IsEmpty ? new(Revision, Languages: [], captions, reasonHash, now, [picture]) : null;
+    }
+
     /// <summary>One event for each revision that has something which the current content lacks, newest first.</summary>
     /// <param name="writings">The contents to erase, each with its revision.</param>
     /// <param name="storedPictures">Those of their pictures that can still be erased.</param>
@@ -27,14 +41,16 @@ internal sealed partial record Update
         IEnumerable<(int Revision, ContentHashes Said)> writings, IEnumerable<PictureId> storedPictures, string reasonHash, DateTimeOffset now)
     {
         HashSet<string?> handled = [Said.Attached, .. Said.Texts.Select(it => it.Hash), .. ErasedDrafts, .. Redactions.SelectMany(it => it.Hashes)];
-        var oldPictures = storedPictures.Where(it => it != Said.Picture).Except(Redactions.SelectMany(it => it.Pictures ?? [])).ToHashSet();
+        handled.UnionWith(Said.CaptionHashes());
+        var oldPictures = storedPictures.Except(Said.PictureIds()).Except(Redactions.SelectMany(it => it.Pictures ?? [])).ToHashSet();
         foreach (var revision in writings.GroupBy(it => it.Revision, it => it.Said).OrderByDescending(it => it.Key))
         {
             var texts = revision.SelectMany(it => it.Texts).Where(it => !handled.Contains(it.Hash)).ToArray();
             var attached = revision.Where(it => it.Attached is not null && !handled.Contains(it.Attached)).ToArray();
-            ImmutableArray<string> hashes = [.. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!))];
+            var captions = revision.SelectMany(it => it.CaptionHashes()).Where(it => !handled.Contains(it));
+            ImmutableArray<string> hashes = [.. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!)).Union(captions)];
             ImmutableArray<FileId> files = [.. attached.SelectMany(it => it.AllFiles).Except(Said.AllFiles)];
-            ImmutableArray<PictureId> pictures = [.. revision.Select(it => it.Picture).OfType<PictureId>().Intersect(oldPictures)];
+            ImmutableArray<PictureId> pictures = [.. revision.SelectMany(it => it.PictureIds()).Intersect(oldPictures)];
             handled.UnionWith(hashes);
             oldPictures.ExceptWith(pictures);
             if (!hashes.IsEmpty || !pictures.IsEmpty)

@@ -283,6 +283,7 @@ internal sealed partial record Update
         .. Said.Networks.SequenceEqual(before.Said.Networks) ? [] : new[] { "networks" },
         .. Said.Audience == before.Said.Audience ? [] : new[] { "audience" },
         .. Said.Picture == before.Said.Picture ? [] : new[] { "picture" },
+        .. (Said.Gallery ?? []).SequenceEqual(before.Said.Gallery ?? []) ? [] : new[] { "pictures" },
         .. Said.AllFiles.SequenceEqual(before.Said.AllFiles) ? Said.Attached == before.Said.Attached ? [] : new[] { "media" } : new[] { "files" },
         .. Said.OriginalDate == before.Said.OriginalDate ? [] : new[] { "originalDate" },
         .. Said.Material == before.Said.Material ? [] : new[] { "material" },

@@ -14,6 +14,8 @@ internal static class UpdateContentRules
         : content.Texts.Any(it => !Update.Languages.Contains(it.Language)) ? UpdateRefusals.UnknownLanguage
         : content.Texts.DistinctBy(it => it.Language).Count() != content.Texts.Length ? UpdateRefusals.LanguageTwice
         : content.Files.DistinctBy(it => it.Address).Count() != content.Files.Length ? UpdateRefusals.FileTwice
+        : content.Gallery.Length > UpdatePicture.Most ? UpdateRefusals.TooManyPictures
+        : content.Gallery.DistinctBy(it => it.Id).Count() != content.Gallery.Length ? UpdateRefusals.PictureTwice
         : content.Media.Any(it => !IsWebAddress(it.Url)) ? UpdateRefusals.NoWebAddress
         : content.OriginalUrl is { } original && !IsWebAddress(original) ? UpdateRefusals.OriginalUrlInvalid
         : content.Topics.Any(it => !RecoveryTopic.Keys.Contains(it)) ? UpdateRefusals.UnknownTopic

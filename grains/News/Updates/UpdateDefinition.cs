@@ -23,7 +23,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> Tables { get; } = [
         ExternalUpdateQueries.Table,
-        "update_row", "update_variant", "update_label", "change", "member_change", PictureUses.Table, FileUses.Table, Deadlines.Table, SearchDocument.Table];
+        "update_row", "update_variant", "update_label", "change", "member_change", PictureUses.Table, FileUses.Table, Deadlines.Table, SearchDocument.Table,
+        GalleryRows.Table];
 
     public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
 
@@ -52,6 +53,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         PublicationUnscheduled => $"cancelled the schedule of the update {id}",
         PublicationMissed it => $"could not publish the update {id} as scheduled ({it.Code})",
         TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
+        TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
         TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
         TextsRedacted it => $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
         UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
@@ -93,6 +95,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         .. ExternalUpdateQueries.Rows(happened),
         .. Change(happened),
         .. UpdateMedia.PictureRows(happened),
+        .. GalleryRows.Of(happened),
         .. UpdateMedia.FileRows(happened),
         .. SearchDocument.Rows($"update/u:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
         .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),

@@ -54,19 +54,41 @@ internal sealed record ContentHashes(
     [JsonIgnore]
     public ImmutableArray<FileId> AllFiles => Files is { IsDefault: false } files ? files : [];
 
+    /// <summary>Its pictures; null if it has only a lead picture without caption and credit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<PictureHash>? Gallery { get; init; }
+
+    /// <summary>All its pictures, the lead picture first.</summary>
+    public ImmutableArray<PictureHash> Pictures() => this switch
+    {
+        { Gallery: { IsDefault: false } gallery } => gallery,
+        { Picture: { } only } => [new(only, Hash: null)],
+        _ => [],
+    };
+
+    public IEnumerable<PictureId> PictureIds() => Pictures().Select(it => it.Id);
+
+    public IEnumerable<string> CaptionHashes() => Pictures().Select(it => it.Hash).OfType<string>();
+
     /// <summary>The content after an erasure.</summary>
     public ContentHashes Without(TextsRedacted erased)
     {
-        var rest = Picture is { } picture && (erased.Pictures ?? []).Contains(picture) ? this with { Picture = null } : this;
+        var pictures = Pictures().RemoveAll(it => (erased.Pictures ?? []).Contains(it.Id));
+        var rest = this with
+        {
+            Picture = pictures.FirstOrDefault()?.Id,
+            Gallery = pictures is [] or [{ Hash: null }] ? null : pictures,
+        };
         return Attached is { } attached && erased.Hashes.Contains(attached) ? rest with { Files = null, Attached = null } : rest;
     }
 
     /// <summary>True if both say and show the same to readers.</summary>
-    public bool SaysTheSame(ContentHashes other) => Texts.SequenceEqual(other.Texts) && Picture == other.Picture && Attached == other.Attached;
+    public bool SaysTheSame(ContentHashes other) =>
+        Texts.SequenceEqual(other.Texts) && Pictures().SequenceEqual(other.Pictures()) && Attached == other.Attached;
 
     public bool Equals(ContentHashes? other) => other is not null && SaysTheSame(other) && Audience == other.Audience && Material == other.Material
         && OriginalDate == other.OriginalDate
-        && Files.HasValue == other.Files.HasValue && AllFiles.SequenceEqual(other.AllFiles)
+        && Gallery.HasValue == other.Gallery.HasValue && Files.HasValue == other.Files.HasValue && AllFiles.SequenceEqual(other.AllFiles)
         && Topics.SequenceEqual(other.Topics) && Tags.SequenceEqual(other.Tags) && Networks.SequenceEqual(other.Networks);
 
     public override int GetHashCode() => HashCode.Combine(Texts.Length, Topics.Length, Tags.Length, Networks.Length);

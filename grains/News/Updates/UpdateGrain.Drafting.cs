@@ -62,12 +62,13 @@ internal sealed partial class UpdateGrain
         draft = draft with { Content = draft.Content with { Files = files } };
         var facts = await lookup.Facts(draft.Owner, [draft.Owner, .. draft.Invite], draft.Content.Networks, cancellation) with
         {
-            LacksPicture = await lookup.LacksPicture(draft.Owner, draft.Content.Picture, cancellation),
             LacksMember = await lookup.LacksMember(draft.InviteMembers, cancellation),
+            LacksPicture = await lookup.MissingPictures(draft.Owner, draft.Content.Pictures.Select(it => it.Id), cancellation) is not [],
             LacksFile = files.Length < draft.Files.Distinct().Count(),
         };
         var (said, stored) = UpdateTexts.Of(draft.Content);
-        var alt = await AltTextChange.Find(GrainFactory, command.By, draft.Content.Picture, draft.PictureAlt, cancellation);
+        var altTexts = draft.AltTexts.AddRange(AltTextChange.Of(draft.Content.Picture, draft.PictureAlt));
+        var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
         var outcome = await UnlessClosed(
             command, [draft.Owner, .. draft.Invite],
             (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source).Then(_ => Update.Identify(externalId?.Hash)), Clock.Now()),
@@ -103,16 +104,17 @@ internal sealed partial class UpdateGrain
 
         var (own, original) = (draft.Content, found.Value.Content);
         var facts = await lookup.Facts(draft.Owner, centres: [], original.Networks, cancellation);
-        var picture = await lookup.LacksPicture(draft.Owner, original.Picture, cancellation) ? null : original.Picture;
+        var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
+        var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;
         var files = await lookup.Files(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
-        var content = original with
+        var content = original.WithPictures(pictures) with
         {
             Texts = own.Texts.IsEmpty ? original.Texts : own.Texts,
             Topics = own.Topics.IsEmpty ? original.Topics : own.Topics,
             Tags = own.Tags.IsEmpty ? original.Tags : own.Tags,
             Networks = own.Networks.IsEmpty ? [.. original.Networks.Except([.. facts.Closed, .. facts.Foreign])] : own.Networks,
             Audience = own.Audience == Audience.Public ? original.Audience : own.Audience,
-            Picture = own.Picture ?? picture,
+            Byline = own.Byline ?? original.Byline,
             Media = own.Media.IsEmpty ? original.Media : own.Media,
             OriginalUrl = own.OriginalUrl,
             OriginalDate = own.OriginalDate,

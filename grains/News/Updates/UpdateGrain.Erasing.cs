@@ -14,6 +14,22 @@ internal sealed partial class UpdateGrain
     public Task<Outcome<UpdateView>> EraseEarlier(Command command, int? revision, CancellationToken cancellation) =>
         EraseEarlier(command, (_, _) => Decision.AlreadySo, [], revision, cancellation);
 
+    public async Task<bool> ForgetPicture(PictureId picture, CancellationToken cancellation)
+    {
+        Command command = new(Caller.System, $"{Id}:forget:{picture}", Fingerprint: "");
+        var outcome = await RecordAndErase(command, _ => Decision.AlreadySo, Plan, it => it.Writings, cancellation);
+        return outcome.Succeeded;
+
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var reason = WrittenText.Of("", "Et bilde er slettet.");
+            var writings = (await history.Writings(cancellation)).Select(it => it.Said);
+            return before.RedactionOf(picture, writings, reason.Hash, Clock.Now()) is { } redaction
+                ? new(redaction, new([reason], [.. StatementsOf(redaction)]))
+                : new(Decision.AlreadySo, AppendExtras.Silent);
+        }
+    }
+
     private async Task<Outcome<UpdateView>> EraseEarlier(
         Command command, Func<Update, UpdateViewer, Decision<UpdateEvent>> decide, ImmutableArray<StoredText> texts, int? revision,
         CancellationToken cancellation)
@@ -27,7 +43,7 @@ internal sealed partial class UpdateGrain
         {
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
             var writings = (await history.Writings(cancellation)).RemoveAll(it => revision is not null && it.Revision != revision);
-            var pictures = await GrainFactory.PictureQueries.Find([.. writings.Select(it => it.Said.Picture).OfType<PictureId>().Distinct()], cancellation);
+            var pictures = await GrainFactory.PictureQueries.Find([.. writings.SelectMany(it => it.Said.PictureIds()).Distinct()], cancellation);
             var redactions = before.With(events).RedactionsOf(writings, pictures.Select(it => it.Id), reason.Hash, Clock.Now()).ToArray();
             return new(redactions.ToImmutableArray<UpdateEvent>(), new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)]));
         }

@@ -31,7 +31,22 @@ internal sealed partial class UpdateGrain
         }
     }
 
-    /// <returns>The outcome, and true if the files changed meanwhile, so that nothing was decided.</returns>
+    /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
+    private static IEnumerable<PictureId> NewPictures(UpdateChange change, Update before)
+    {
+        var added = (change.Pictures ?? []).Select(it => it.Id).Except(before.Said.PictureIds());
+        return change.Picture is { } lead ? added.Prepend(lead).Distinct() : added;
+    }
+
+    private static UpdateContent WithPictures(UpdateContent content, UpdateChange change, UpdateContent stored)
+    {
+        var pictures = change.Pictures ?? stored.Pictures;
+        return change.HasNoPicture
+            ? content.WithPictures(pictures.Skip(1))
+            : content.WithPictures(pictures).WithLead(change.Picture);
+    }
+
+    /// <returns>The outcome, and true if the files or pictures changed meanwhile, so that nothing was decided.</returns>
     private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryRevise(
         Command command, UpdateChange change, CancellationToken cancellation, bool isMirrored = false)
     {
@@ -41,23 +56,24 @@ internal sealed partial class UpdateGrain
             ? change.Networks ?? before.Said.Networks : [.. (change.Networks ?? []).Except(before.Said.Networks)];
         var facts = await lookup.Facts(before.Owner, change.Invite ?? [], networks, cancellation) with
         {
-            LacksPicture = await lookup.LacksPicture(before.Owner, change.Picture, cancellation),
             LacksMember = await lookup.LacksMember(change.InviteMembers, cancellation),
+            LacksPicture = await lookup.MissingPictures(before.Owner, NewPictures(change, before), cancellation) is not [],
             LacksFile = files?.Length < change.Files?.Distinct().Count(),
         };
         var now = await history.Content(cancellation);
         UpdateContent content = new(
-            change.Texts ?? now.Texts, change.Topics ?? now.Topics, change.Tags ?? now.Tags, change.Networks ?? now.Networks, change.Audience ?? now.Audience,
-            change.HasNoPicture ? null : change.Picture ?? now.Picture)
+            change.Texts ?? now.Texts, change.Topics ?? now.Topics, change.Tags ?? now.Tags, change.Networks ?? now.Networks, change.Audience ?? now.Audience)
         {
             Files = files ?? now.Files,
             Media = change.Media ?? now.Media,
             OriginalUrl = change.OriginalUrl is "" ? null : change.OriginalUrl ?? now.OriginalUrl,
             Material = change.MaterialFrom(now.Material),
         };
-        var (said, stored) = UpdateTexts.Of(content);
+        content = WithPictures(content, change, now).WithByline(change.Byline ?? now.Byline);
+        var (said, stored) = UpdateTexts.Of(content, now.Pictures.Zip(before.Said.Pictures()));
+        var pictured = change is { Pictures: null, Picture: null, HasNoPicture: false } ? null : said;
         var attached = content.Files.SequenceEqual(now.Files) && content.Media.SequenceEqual(now.Media) && content.OriginalUrl == now.OriginalUrl
-            ? null : said;
+            && content.Byline == now.Byline ? null : said;
         var (replaced, writings) = change is { ErasesOldFiles: true, ErasesEarlier: false }
             ? await history.ReplacedBy(attached ?? before.Said, cancellation) : (null, 0);
         var reason = WrittenText.Of("", Replaced);
@@ -67,7 +83,8 @@ internal sealed partial class UpdateGrain
         var isOld = false;
         var invited = change.Invite ?? [];
         var closed = await GrainFactory.ClosedAmong(change.Then is null && !isMirrored ? invited : invited.Add(before.Owner), command.By, cancellation);
-        var alt = await AltTextChange.Find(GrainFactory, command.By, content.Picture, change.PictureAlt, cancellation);
+        var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.Picture, change.PictureAlt));
+        var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
         var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, stored, revision: null, cancellation)
             : await Record(command, Decide, extras, cancellation);
         await alt.Announce(outcome.Succeeded);
@@ -90,9 +107,10 @@ internal sealed partial class UpdateGrain
         Decision<UpdateEvent> DecideChange(Update update, UpdateViewer who)
         {
             isOld = (attached is not null && update.Said.Attached != before.Said.Attached) || (replaced is not null && update.Writings != writings);
+            isOld |= pictured is not null && !update.Said.Pictures().SequenceEqual(before.Said.Pictures());
             var erased = replaced is null ? null : replaced with { ReasonHash = reason.Hash };
             var decision = isOld ? UpdateRefusals.WrittenMeanwhile
-                : update.Revise(who, change, UpdateTexts.Changed(update.Said, change, attached), content, facts, Clock.Now(), erased)
+                : update.Revise(who, change, UpdateTexts.Changed(update.Said, change, attached, pictured), content, facts, Clock.Now(), erased)
                     .Unless(UpdateContentFields.All.Check(content, now))
                     .Then(events => update.With(events).Advance(who, change.Then, facts, Clock.Now()))
                     .UnlessClosed(closed, update.Joining);

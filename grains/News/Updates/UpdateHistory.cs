@@ -70,13 +70,15 @@ internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, Updat
                 said.AddRange(state.Said.Texts.Where(it => languages.IsEmpty || languages.Contains(it.Language)));
                 left.UnionWith(languages.IsEmpty ? [] : state.Said.Texts
                     .Where(it => !languages.Contains(it.Language) && !journal.Durable.State.IsRedacted(it.Hash)).Select(it => it.Language));
-                pictures.UnionWith(state.Said.Picture is { } picture ? [picture] : []);
+                pictures.UnionWith(state.Said.PictureIds());
+                attached.UnionWith(state.Said.CaptionHashes());
                 attached.UnionWith(state.Said.Attached is { } names ? [names] : []);
                 files.UnionWith(state.Said.AllFiles);
             }
             else if (state.Revision > revision)
             {
-                pictures.ExceptWith(state.Said.Picture is { } kept ? [kept] : []);
+                pictures.ExceptWith(state.Said.PictureIds());
+                attached.ExceptWith(state.Said.CaptionHashes());
                 attached.ExceptWith(state.Said.Attached is { } names ? [names] : []);
                 files.ExceptWith(state.Said.AllFiles);
             }

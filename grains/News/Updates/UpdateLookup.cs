@@ -27,9 +27,15 @@ internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
         };
     }
 
-    /// <summary>True if the owner does not have the requested picture.</summary>
-    public async Task<bool> LacksPicture(OrganisationId owner, PictureId? picture, CancellationToken cancellation) =>
-        picture is { } id && (await grains.Picture(id).Get(cancellation)).Value?.Owner != owner;
+    /// <summary>Returns those of the pictures that the owner does not have.</summary>
+    public async Task<ImmutableArray<PictureId>> MissingPictures(
+        OrganisationId owner, IEnumerable<PictureId> pictures, CancellationToken cancellation)
+    {
+        // A longer list is refused anyway. A request can name a lead picture beside it.
+        var ids = pictures.Take(UpdatePicture.Most + 1).ToArray();
+        var found = await Task.WhenAll(ids.Select(it => grains.Picture(it).Get(cancellation)));
+        return [.. ids.Where((_, index) => found[index].Value?.Owner != owner)];
+    }
 
     /// <summary>Looks up the owner's files with these ids, in their order. Missing ones are left out.</summary>
     public async Task<ImmutableArray<AttachedFile>> Files(OrganisationId owner, ImmutableArray<FileId> ids, CancellationToken cancellation)

@@ -10,8 +10,8 @@ internal static class UpdateMedia
 {
     public static ImmutableArray<Statement> PictureRows(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var before = (applied.Before.Said.Picture, AudienceOf(applied.Before));
-        var after = (applied.After.Said.Picture, AudienceOf(applied.After));
+        var before = (applied.Before.Said.PictureIds(), AudienceOf(applied.Before));
+        var after = (applied.After.Said.PictureIds(), AudienceOf(applied.After));
         return PictureUses.Rows("update", applied.Id, before, after);
     }
 

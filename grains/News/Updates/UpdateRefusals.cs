@@ -11,6 +11,10 @@ internal static class UpdateRefusals
         "The update does not exist, or it is not published and you may not see it. Use a key of the owner or an invited centre.");
     public static Refusal NoRevision { get; } = new(
         RefusalKind.NotFound, "update.no_revision", "The update has no revision with this number. `…/revisions` lists its revisions.");
+    public static Refusal TooManyPictures { get; } = new(
+        RefusalKind.Invalid, "update.too_many_pictures", "An update can have at most 30 pictures. Remove some.");
+    public static Refusal PictureTwice { get; } = new(
+        RefusalKind.Invalid, "update.picture_twice", "A picture is in `pictures` twice. Remove one of them.");
     public static Refusal NoSuchPicture { get; } = new(
         RefusalKind.Invalid, "update.no_such_picture",
         "The centre that owns the update has no picture with this id. Upload it with `POST /v1/pictures` for that centre.");

@@ -11,34 +11,40 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     private readonly TextCache _texts = new(store);
 
     /// <summary>The hashes of a content's texts, and the texts to store.</summary>
-    public static (ContentHashes Said, ImmutableArray<StoredText> Stored) Of(UpdateContent content)
+    public static (ContentHashes Said, ImmutableArray<StoredText> Stored) Of(
+        UpdateContent content, IEnumerable<(UpdatePicture, PictureHash)>? storedPictures = null)
     {
         var attached = Attachments.Of(content);
+        var (gallery, captions) = GalleryTexts.Write(content.Gallery, storedPictures ?? []);
         return (
             new(content.Texts.Hashes(), [.. content.Topics.Distinct()], [.. content.Tags.Distinct()], [.. content.Networks.Distinct()], content.Audience,
                 content.Picture, content.Files.IsEmpty ? null : [.. content.Files.Select(it => it.Id)], attached?.Hash, content.Material)
             {
                 OriginalDate = content.OriginalDate,
+                Gallery = gallery,
             },
-            [.. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)), .. attached is null ? [] : new[] { attached }]);
+            [.. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)), .. attached is null ? [] : new[] { attached }, .. captions]);
     }
 
     /// <summary>The content after a change. Omitted fields stay the same.</summary>
     /// <param name="said">The content before it.</param>
     /// <param name="change">The change.</param>
     /// <param name="attached">The new files and links; null if they stay.</param>
-    public static ContentHashes Changed(ContentHashes said, UpdateChange change, ContentHashes? attached = null) => new(
+    /// <param name="pictured">The new pictures; null if they stay.</param>
+    public static ContentHashes Changed(
+        ContentHashes said, UpdateChange change, ContentHashes? attached = null, ContentHashes? pictured = null) => new(
         change.Texts?.Hashes() ?? said.Texts,
         change.Topics is { } topics ? [.. topics.Distinct()] : said.Topics,
         change.Tags is { } tags ? [.. tags.Distinct()] : said.Tags,
         change.Networks is { } networks ? [.. networks.Distinct()] : said.Networks,
         change.Audience ?? said.Audience,
-        change.HasNoPicture ? null : change.Picture ?? said.Picture,
+        (pictured ?? said).Picture,
         attached is null ? said.Files : attached.Files,
         attached is null ? said.Attached : attached.Attached,
         change.MaterialFrom(said.Material))
     {
         OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? said.OriginalDate,
+        Gallery = (pictured ?? said).Gallery,
     };
 
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
@@ -67,6 +73,8 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         var attachments = Attachments.Of(said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null);
         return new(said.Texts.In(texts), said.Topics, said.Tags, said.Networks, said.Audience, said.Picture)
         {
+            Gallery = [.. (said.Gallery ?? []).Select(it => GalleryTexts.Read(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body))],
+            Byline = attachments.Byline,
             Files = attachments.Files,
             Media = attachments.Media,
             OriginalUrl = attachments.OriginalUrl,
@@ -86,5 +94,6 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         (await _texts.Read(stream, [hash], cancellation)).GetValueOrDefault(hash)?.Body;
 
     private Task<ImmutableDictionary<string, StoredText>> Read(string stream, ContentHashes said, CancellationToken cancellation) =>
-        _texts.Read(stream, [.. said.Texts.Select(it => it.Hash), .. said.Attached is { } attached ? new[] { attached } : []], cancellation);
+        _texts.Read(
+            stream, [.. said.Texts.Select(it => it.Hash), .. said.CaptionHashes(), .. said.Attached is { } attached ? new[] { attached } : []], cancellation);
 }

@@ -55,6 +55,7 @@ internal sealed record Centre
         {
             Contact = (profile.Contact ?? Profile?.Contact) is { } contact && contact != CentreContact.None ? contact : null,
             Picture = (profile.Picture ?? Profile?.Picture) is { Value.Length: > 0 } picture ? picture : null,
+            Logo = Logos.After(profile.Logo, Profile?.Logo),
             Language = profile.Language ?? Profile?.Language,
         });
 
@@ -220,6 +221,7 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
             : [PublicChanges.Of(it.Change is CentreCreated ? "centre.created" : "centre.changed", "centre", it.Id, it.Version, it.At)],
         .. PictureUses.Rows(Name, it.Id, PictureOf(it.Before), PictureOf(it.After)),
         .. FormerRegions.Rows(it.Id, it.Before.Profile?.Region, it.After.Profile.Region),
+        .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
         .. SearchDocument.Rows($"centre/o:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];
 

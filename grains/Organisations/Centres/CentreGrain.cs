@@ -99,8 +99,10 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreO
             profile = profile with { Contact = profile.Contact with { OpeningHours = null } };
         }
 
+        var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
-        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile), clock.Now());
+        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(foreignLogo), clock.Now())
+            .WithRenaming(GrainFactory.Renaming(Id), centre.Profile?.Name, profile.Name, clock.Now());
         var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
         await alt.Announce(outcome.Succeeded);

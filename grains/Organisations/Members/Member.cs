@@ -5,6 +5,7 @@ using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
@@ -126,7 +127,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public Member Empty => Member.None;
 
-    public ImmutableArray<string> Tables { get; } = ["organisation", "organisation_number", "member_row", "network_count", "change"];
+    public ImmutableArray<string> Tables { get; } = ["organisation", "organisation_number", "member_row", "network_count", "change", PictureUses.Table];
 
     public ImmutableArray<string> Writing { get; } = ["member.created", "member.changed"];
 
@@ -163,6 +164,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile
             """),
         .. it.Before.Profile is { Kind: var kind } && kind != it.After.Profile.Kind ? NetworkCounts.IsOfKind(it.Id, kind, it.After.Profile.Kind) : [],
+        .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
         .. it.Change is MemberRedacted ? ImmutableArray<Statement>.Empty
             : [PublicChanges.Of(EventJson<MemberEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
     ];

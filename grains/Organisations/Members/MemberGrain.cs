@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
@@ -9,21 +10,24 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Members;
 
 [GrainType("member")]
-internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal) : EventSourcedGrain<Member, MemberEvent>(journal), IMemberGrain
+internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, TimeProvider clock)
+    : EventSourcedGrain<Member, MemberEvent>(journal), IMemberGrain
 {
     private OrganisationId Id => new(IdText);
 
     public async Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation)
     {
         var bare = profile with { OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null };
+        var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var outcome = await RecordAndErase(
             command, Decide, (_, events) => EraseReplaced(events, cancellation), it => it, cancellation);
         return outcome.Select(View);
 
         Decision<MemberEvent> Decide(Member member)
         {
-            var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile);
-            return member.Put(command.By, Id, whole).Unless(MemberProfileFields.All.Check(whole, member.Profile));
+            var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile) with { Logo = Logos.After(bare.Logo, member.Profile?.Logo) };
+            return member.Put(command.By, Id, whole).Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo)
+                .WithRenaming(GrainFactory.Renaming(Id), member.Profile?.Name, whole.Name, clock.Now());
         }
     }
 

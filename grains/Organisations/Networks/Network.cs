@@ -5,6 +5,7 @@ using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
@@ -48,6 +49,7 @@ internal sealed record Network
         {
             // Stored as earlier releases did, so that sending their profile back changes nothing.
             MembersPublish = membersPublish is true ? true : null,
+            Logo = Logos.After(sent.Logo, Profile?.Logo),
         };
         return Profile switch
         {
@@ -134,7 +136,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public Network Empty => Network.None;
 
-    public ImmutableArray<string> Tables { get; } = ["network_row", "change", SearchDocument.Table];
+    public ImmutableArray<string> Tables { get; } = ["network_row", "change", PictureUses.Table, SearchDocument.Table];
 
     public ImmutableArray<string> Writing { get; } = ["network.created", "network.changed"];
 
@@ -174,6 +176,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             """),
         .. it.Change is NetworkRedacted ? ImmutableArray<Statement>.Empty
             : [PublicChanges.Of(EventJson<NetworkEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
+        .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
         .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];
 

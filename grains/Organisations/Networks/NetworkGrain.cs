@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -24,6 +25,7 @@ internal sealed class NetworkGrain(
             Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),
             IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation));
 
+        var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var outcome = await RecordAndErase(
             command, Decide, (_, events) => EraseReplaced(events, cancellation), it => it, cancellation);
         await Tell(cancellation);
@@ -31,7 +33,7 @@ internal sealed class NetworkGrain(
 
         Decision<NetworkEvent> Decide(Network network)
         {
-            var decision = network.Put(by, profile, facts).UnlessClosed(closed, it => it is NetworkCreated ? closed : []);
+            var decision = network.Put(by, profile, facts).Unless(foreignLogo).UnlessClosed(closed, it => it is NetworkCreated ? closed : []);
             return by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile)
                 ? decision with { Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)] }
                 : decision;

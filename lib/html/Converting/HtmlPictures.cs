@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
 
 namespace NetworkBackend.Html.Converting;
 
@@ -14,12 +15,27 @@ internal sealed partial class HtmlPictures(Uri? at)
 
     public List<string> Addresses { get; } = [];
 
+    /// <summary>What people can know each picture by: its alternative text or its file; empty if it has neither.</summary>
+    public List<string> Names { get; } = [];
+
     /// <summary>The number of alternative texts so far.</summary>
     public int Count => _descriptions.Count;
 
     /// <summary>The alternative texts, one block each, in order.</summary>
     public IReadOnlyList<TextBlock> Descriptions => [.. _descriptions.Select(it => new TextBlock(
         it.Link is null ? Written(it.Text) : MarkdownSyntax.Link(MarkdownSyntax.Of(it.Text), it.Text, it.Link), it.Text))];
+
+    /// <summary>The <see cref="Names"/> of the pictures in some HTML. Nothing is fetched.</summary>
+    public static IReadOnlyList<string> NamesIn(string html)
+    {
+        HtmlPictures pictures = new(at: null);
+        foreach (var picture in new HtmlParser().ParseDocument(Nesting.IsDeep(html) ? "" : html).Images)
+        {
+            pictures.Add(picture);
+        }
+
+        return pictures.Names;
+    }
 
     /// <summary>Adds a picture, and returns the character that it represents; otherwise an empty string.</summary>
     public string Add(IElement picture)
@@ -36,6 +52,7 @@ internal sealed partial class HtmlPictures(Uri? at)
             return "";
         }
 
+        Names.Add(text.Length > 0 ? text : Uri.UnescapeDataString(Path.GetFileName(address?.AbsolutePath ?? "")));
         if (address is not null)
         {
             Addresses.Add(address.AbsoluteUri);

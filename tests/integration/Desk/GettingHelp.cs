@@ -16,7 +16,7 @@ public class GettingHelp(RunningGateway gateway)
             await leader.Follow(language);
         }
 
-        var menu = leader.Page.QuerySelectorAll("header nav a").Where(it => it.TextContent != "Hjelp").ToArray();
+        var menu = leader.Page.QuerySelectorAll("header nav li:not(.overflow) > a").Where(it => it.TextContent != "Hjelp").ToArray();
         Assert.Equal(11, menu.Length);
         foreach (var entry in menu)
         {

@@ -170,7 +170,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
         await File.WriteAllBytesAsync(Path.Combine(uploads, "en.jpg"), Drawings.Jpeg(600, 400));
-        await File.WriteAllBytesAsync(Path.Combine(uploads, "to.jpg"), Drawings.Jpeg(600, 400));
+        await File.WriteAllBytesAsync(Path.Combine(uploads, "to.jpg"), Drawings.Jpeg(60, 40));
         WordPressFile site = new(host);
         var there = $"https://{host}/wp-content/uploads/2023/05";
         site.Add("Tur", $"<img src=\"{there}/en-300x200.jpg\"> <img src=\"{there}/to.jpg\"> <a href=\"{there}/skjema.pdf\">Skjema</a>", "tur");
@@ -185,11 +185,54 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             $"""
             file {there}/skjema.pdf: the file is missing in the uploads folder; used by post 1 'Tur'
             file {there}/glemt.docx: no imported text uses it
-            picture {there}/to.jpg: a post has one picture here, and a page none; used by post 1 'Tur'
+            picture {there}/to.jpg: the file is missing in the uploads folder, is no picture, or is too small; used by post 1 'Tur'
             """,
             string.Join('\n', report.Left));
         Assert.Matches("^/pictures/pic-[a-z0-9]+-300.jpg$", await LocationOf("/wp-content/uploads/2023/05/en-300x200.jpg", host));
         Assert.Null(await LocationOf("/wp-content/uploads/2023/05/skjema.pdf", host));
+    }
+
+    [Theory, InlineData("nothing", 4), InlineData("edited", 1), InlineData("erased", 1)]
+    public async Task completes_a_post_with_pictures_and_captions_unless_staff_changed_it(string staff, int expected)
+    {
+        var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
+        var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        var there = $"https://{host}/wp-content/uploads/2023/05";
+        WordPressFile site = new(host);
+        var featured = site.AddPicture("2023/05/a.jpg", "", "Et notat som ingen så");
+        var inGallery = site.AddPicture("2023/05/d.jpg", "", "Fra biblioteket");
+        site.Add("Tur", $"""
+            Vi gikk. [caption id="x"]<img src="{there}/b.jpg"> Bål &amp; <b>kaffe</b>[/caption]
+            <figure><img src="{there}/c.jpg"><figcaption>Toppen</figcaption></figure>
+            <figure><img src="{there}/borte.jpg"><figcaption>Uten fil</figcaption></figure> [gallery ids="{inGallery}"]
+            """, "tur", leadPicture: featured);
+        await ImportWith("a");
+        var path = $"/v1/updates/{(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id")}";
+        if (staff == "edited")
+        {
+            (await gateway.Operator.Patch(path, new { byline = "Styret" }, ("If-Match", "*"))).IsStatus(200);
+        }
+        else if (staff == "erased")
+        {
+            (await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}")).IsStatus(204);
+        }
+
+        await ImportWith("bcd");
+
+        var update = await gateway.Public.Get(path);
+        string[] captions = ["", "Bål & kaffe", "Toppen", "Fra biblioteket"];
+        Assert.Equal(captions[..expected], ShowingAGallery.Captions(update));
+        Assert.Equal(
+            expected == 1 ? "Vi gikk. Bål & kaffe Toppen Uten fil" : "Vi gikk. Uten fil",
+            WrittenText.Summary(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!));
+        await Import(site, centre);
+        Assert.Equal(update.Tag, (await gateway.Public.Get(path)).Tag);
+
+        async Task ImportWith(string files)
+        {
+            await Task.WhenAll(files.Select(it => File.WriteAllBytesAsync(Path.Combine(uploads, $"{it}.jpg"), Drawings.Jpeg(60, 40))));
+            await Import(site, centre);
+        }
     }
 
     [Fact]

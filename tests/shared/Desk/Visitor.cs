@@ -87,7 +87,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         {
             Assert.True(form.QuerySelector($"[name='{field}']") is not null, $"no field {field}");
             fields.RemoveAll(it => it.Name == field);
-            fields.AddRange(value is string[] several ? several.Select(it => (field, (object?)it)) : value is null ? [] : [(field, value)]);
+            fields.AddRange(value is object[] several ? several.Select(it => (field, (object?)it)) : value is null ? [] : [(field, value)]);
         }
 
         var action = pressed.GetAttribute("formaction") ?? form.GetAttribute("action");

@@ -26,22 +26,24 @@ public partial class WorkingInABrowser
             await Assertions.Expect(page.Locator(".send button").First).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
-        // Nine taps: the link to this form, the text, two for each file, two centres, and the button. Nothing has to be unfolded.
+        // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the button.
+        await Assertions.Expect(page.Locator(".who summary").First).ToBeInViewportAsync(new() { Ratio = 1 });
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("Felles tur");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Bli med.");
         await ChooseFiles(page);
         await page.Keyboard.TypeAsync("Et bål");
+        await page.Locator(".who summary").First.ClickAsync();
         await page.Locator("[name=spor]").Nth(1).CheckAsync();
         await page.Locator("[name=spor]").Nth(2).CheckAsync();
         await Assertions.Expect(page.Locator("[value=publiser]")).ToBeInViewportAsync(new() { Ratio = 1 });
 
-        // An interruption loses only the files, and the form names them.
+        // An interruption loses only the document, and the form names it.
         await page.RunAndWaitForResponseAsync(
-            () => page.Locator("[name=alt]").FillAsync("Ild"), it => it.Request.PostData?.Contains("alt=Ild", StringComparison.Ordinal) == true);
+            () => page.Locator("[name^=alt-]").FillAsync("Ild"), it => it.Request.PostData?.Contains("=Ild", StringComparison.Ordinal) == true);
         await Go(page, page.Url);
-        await Assertions.Expect(page.Locator(".unsaved")).ToContainTextAsync("velge det på nytt: ild.png, plan.pdf");
-        await ChooseFiles(page);
+        await Assertions.Expect(page.Locator(".unsaved")).ToContainTextAsync("velge det på nytt: plan.pdf");
+        await ChoosePlan(page);
         await Press(page, "Publiser");
 
         await Assertions.Expect(page.Locator(".preview").GetByAltText("Ild")).ToBeVisibleAsync();
@@ -50,12 +52,17 @@ public partial class WorkingInABrowser
         Assert.Equal(0, await page.EvaluateAsync<int>(VisibleFields));
     }
 
+    private static async Task ChoosePlan(IPage page)
+    {
+        FilePayload plan = new() { Name = "plan.pdf", MimeType = "application/pdf", Buffer = Papers.Pdf("Dette er planen for turen til fjells.") };
+        await page.GetByLabel("Legg ved fil").SetInputFilesAsync(plan);
+    }
+
     private static async Task ChooseFiles(IPage page)
     {
         var pixel = Convert.FromBase64String("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==");
-        FilePayload plan = new() { Name = "plan.pdf", MimeType = "application/pdf", Buffer = Papers.Pdf("Dette er planen for turen til fjells.") };
-        await page.GetByLabel("Legg ved fil").SetInputFilesAsync(plan);
+        await ChoosePlan(page);
         await page.GetByLabel("Legg til bilde").SetInputFilesAsync(new FilePayload { Name = "ild.png", MimeType = "image/png", Buffer = pixel });
-        await Assertions.Expect(page.Locator("[name=alt]")).ToBeFocusedAsync();
+        await Assertions.Expect(page.Locator("[name^=alt-]")).ToBeFocusedAsync();
     }
 }

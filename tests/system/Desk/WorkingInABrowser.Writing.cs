@@ -122,21 +122,25 @@ public partial class WorkingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await OpenItem(context);
+        await page.GotoAsync($"{site.Address}/desk/sagatun/senteret");
+        await page.GetByText("bilde og mer").ClickAsync();
         var (file, words) = (page.Locator("[name=bilde]"), page.Locator("[name=alt]"));
-        await page.GetByLabel("Tittel").FillAsync("Sommerfest");
         var large = await page.EvaluateAsync<string>(
             "() => { const it = document.createElement('canvas'); [it.width, it.height] = [2000, 1000]; return it.toDataURL('image/png').split(',')[1]; }");
         await file.SetInputFilesAsync(new FilePayload { Name = "Sommerfest.png", MimeType = "image/png", Buffer = Convert.FromBase64String(large) });
 
-        await Assertions.Expect(page.Locator("fieldset img.thumb")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator("fieldset img.thumb").Last).ToBeVisibleAsync();
         await page.WaitForFunctionAsync("() => document.querySelector('[name=bilde]').files[0].name === 'Sommerfest.jpg'");
-        await Press(page, "Lagre uten å publisere");
+        var stored = await words.InputValueAsync();
+        await words.ClearAsync();
+        await Press(page, "Lagre");
         Assert.False(await words.EvaluateAsync<bool>("it => it.validity.valid"));
 
         await file.SetInputFilesAsync(new FilePayload { Name = "IMG_1.HEIC", MimeType = "image/heic", Buffer = Encoding.ASCII.GetBytes("ftypheic") });
 
         await page.GetByText("Ta et skjermbilde av det").WaitForAsync();
-        await Press(page, "Lagre uten å publisere");
+        await words.FillAsync(stored);
+        await Press(page, "Lagre");
         await page.GetByText("Lagret.").WaitForAsync();
     }
 

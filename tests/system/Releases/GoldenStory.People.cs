@@ -49,6 +49,9 @@ internal sealed partial class GoldenStory
         var update = await Send("/v1/updates", new { owner = "kbt", texts = Texts("Med bilde")[..1], picture = shown });
         await Send(HttpMethod.Post, $"{update}/publish");
         await Send("/v1/updates", new { owner = "kbt", texts = Texts("Utkast med bilde")[..1], picture = draft });
+        var pictures = new[] { removed, shown }.Select(id => new { id, caption = "Fra samlingen", credit = "KBT" });
+        await Send("/v1/updates", new { owner = "kbt", texts = Texts("Med bilder")[..1], pictures, byline = "Styret", publish = true });
+        await Send(HttpMethod.Patch, "/v1/centres/kbt", new { logo = shown });
         await Send(HttpMethod.Patch, $"/v1/pictures/{shown}", new { alt = "Fire personer rundt et bord" });
         await Send(HttpMethod.Delete, $"/v1/pictures/{removed}");
 

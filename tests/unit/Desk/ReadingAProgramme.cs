@@ -20,6 +20,7 @@ public class ReadingAProgramme
 
     [Theory]
     [InlineData("Onsdag"), InlineData("onsdag 28. april:"), InlineData("28. april 2027"), InlineData("28.4."), InlineData("Dag 2")]
+    [InlineData("28.04.2027"), InlineData("Onsdag 28.4.27"), InlineData("2027-04-28"), InlineData("28/4"), InlineData("28/04/2027:")]
     public void takes_a_date_on_a_line_of_its_own(string date) =>
         Assert.Equal(["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Gruppearbeid"], Read($"10.00–11.00 Kaffe\n\n{date}\n09.00–11.00 Gruppearbeid"));
 

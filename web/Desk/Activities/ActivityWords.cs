@@ -120,9 +120,9 @@ internal static class ActivityWords
 
         /// <summary>What to do about a line of the programme that has no time.</summary>
         public string ProgrammeLine(string line) => words[
-            $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen",
-            $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen",
-            $"We do not understand ‘{line}’ in the programme. Put each item on its own line, with the 24-hour clock: 13:00–14:00 Welcome"];
+            $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar",
+            $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar",
+            $"We do not understand ‘{line}’ in the programme. Put each item on its own line, with the 24-hour clock: 13:00–14:00 Welcome. Write dates as 10 February"];
         public string KeepSeats => words[
             "Hold av plasser til folk fra hvert senter. En uke før blir de ledige for alle",
             "Hald av plassar til folk frå kvart senter. Ei veke før blir dei ledige for alle",

@@ -102,12 +102,15 @@ internal static partial class ProgrammeText
 
     /// <summary><c>10.30</c> is a time. As a date it needs a point at its end, or a time after it.</summary>
     private const string NorwegianDate = @"(?<day>\d{1,2})\.\s*(?:(?<name>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\b"
-        + @"|(?<month>0?[1-9]|1[0-2])(?:\.(?!\d)|(?=\s+(?:kl\.?\s*)?\d{1,2}(?:[.:]\d{2})?\s*[-–—])))";
+        + @"|(?<month>0?[1-9]|1[0-2])(?:\.(?:20)?\d\d(?![\d.:]\d)\b|\.(?!\d)|(?=\s+(?:kl\.?\s*)?\d{1,2}(?:[.:]\d{2})?\s*[-–—])))";
 
     private const string EnglishDate = @"(?<day>\d{1,2})(?:st|nd|rd|th)?\s+"
         + @"(?<name>january|february|march|april|may|june|july|august|september|october|november|december)\b";
 
-    private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate})";
+    /// <summary>As spreadsheets write it: <c>2027-02-10</c> or <c>10/02/2027</c>.</summary>
+    private const string NumericDate = @"20\d\d-(?<month>0[1-9]|1[0-2])-(?<day>\d\d)\b|(?<day>\d{1,2})/(?<month>0?[1-9]|1[0-2])(?:/(?:20)?\d\d)?\b";
+
+    private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
 
     /// <summary>A date at the beginning of a line.</summary>
     [GeneratedRegex(

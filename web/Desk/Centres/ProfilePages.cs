@@ -2,14 +2,11 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Pictures;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Pictures;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
 
@@ -24,11 +21,15 @@ namespace NetworkBackend.Web.Desk.Centres;
 public sealed record CentreModel(
     CentreView Centre, Form<CentreProfile> Profile, HoursForm Hours, Form<CentreHours> Week, bool IsAboutHours) : IFormModel
 {
-    public Form Form => IsAboutHours ? Week : Profile;
+    /// <summary>The form on the page, with the fields of both.</summary>
+    public required Form Whole { get; init; }
+
+    /// <summary>The form that was sent.</summary>
+    public required Form Form { get; init; }
 }
 
 /// <summary>The page about a centre, and the form of its profile.</summary>
-internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
+internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : IDeskSection
 {
     public const string Path = "senteret";
 
@@ -37,7 +38,7 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("profilePage", "GET", "/desk/{organisation}/senteret", Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),
-        new("saveProfile", "POST", "/desk/{organisation}/senteret", Role.Editor, editor.Saves<ProfilePage, CentreModel>(Load, Write)),
+        new("saveProfile", "POST", "/desk/{organisation}/senteret", Role.Editor, editor.Saves<ProfilePage, CentreModel>(Load, CentreForm.Write)),
     ];
 
     public static async Task<CentreModel?> Load(DeskRequest request, CancellationToken cancellation)
@@ -52,7 +53,11 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
             ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { InProfile = view.InProfile }
             : new(new(WeeklyTimes.None, Visits.WalkIn, profile.Contact?.Address, profile.Contact?.Telephone), 0, Question: null, NeedsCheck: false);
         var form = FormOf(at, centre, hours.Hours).AddEach(await PictureUploads.Fields(at, profile.Picture, cancellation));
-        return new(centre, form, hours, hours.FormOf(at), request.Path.StartsWith($"{at.Home}/{HoursPages.Path}", StringComparison.OrdinalIgnoreCase));
+        var week = hours.FormOf(at);
+        var isAboutHours = request.Path.StartsWith($"{at.Home}/{HoursPages.Path}", StringComparison.OrdinalIgnoreCase);
+        var whole = CentreForm.Of(request, form, week, isAboutHours);
+        Form half = isAboutHours ? week : form;
+        return new(centre, form, hours, week, isAboutHours) { Whole = whole, Form = request.Has(CentreForm.IsWhole) ? whole : half };
     }
 
     /// <summary>The fields of a profile. With <paramref name="hours"/>, it has the telephone number and the address that the site shows.</summary>
@@ -71,6 +76,7 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
             .Text(CentreProfileFields.Summary, words.WhatYouDo, "om")
             .Folded(words.MoreAboutCentre)
             .Text(CentreProfileFields.Name, words.TheirName, "navn")
+            .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
             .Text(CentreProfileFields.ContactEmail, site.Email, "epost")
             .Text(CentreProfileFields.Site, site.OwnSite, "nettsted")
             .Text(CentreProfileFields.Place, words.Place, "sted")
@@ -81,21 +87,5 @@ internal sealed class ProfilePages(IGrainFactory grains, PageRenderer renderer, 
                     profile.Language ?? "nb"),
                 (it, typed) => it with { Language = typed.Text("sprakform") == "nn" ? "nn" : "nb" })
             .Text(CentreProfileFields.ContactOpeningHours, words.HoursAsText, "apent", it => hasHoursAsText ? it : null);
-    }
-
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, CentreModel model, CancellationToken cancellation)
-    {
-        var request = edit.Request;
-        if (model.Profile["epost"].IsChangedIn(request) && request.HasImpossibleEmail("epost"))
-        {
-            return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
-        }
-
-        var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
-        var saved = await grains.Centre(request.Organisation).Edit(edit.Command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation);
-
-        // The next page then shows the new address on activities, and whom to ring about it.
-        await grains.HouseWatch.CatchUp(cancellation);
-        return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
     }
 }

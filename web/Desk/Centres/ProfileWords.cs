@@ -10,7 +10,7 @@ internal static class ProfileWords
         public string AboutCentre => words[
             "Telefon, adresse og hva dere gjør", "Telefon, adresse og kva de gjer", "Phone, address and what you do"];
         public string MoreAboutCentre => words[
-            "Navn, e-post, bilde og mer", "Namn, e-post, bilde og meir", "Name, e-mail, picture and more"];
+            "Navn, e-post, logo, bilde og mer", "Namn, e-post, logo, bilde og meir", "Name, e-mail, logo, picture and more"];
         public string AddressWithTown => words[
             "Adresse, med postnummer og sted", "Adresse, med postnummer og stad", "Address, with postcode and town"];
         public string HoursAsText => words[

@@ -108,17 +108,29 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         ],
         [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)])
     {
-        NotableFiles =
-        [
-            .. from properties in await Properties([.. chosen.Except(now)], cancellation)
-               where properties is not { Authors: "", Title: "", Reading: FileReading.Everything }
-               select new NotableFile(chosen.First(file => file.Id == properties.Id).Name, properties),
-        ],
+        NotableFiles = await Notable([.. chosen.Except(now)], cancellation),
     };
 
-    /// <summary>Returns the authors and titles of files, and how much of each was checked.</summary>
-    private async Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
-        files.IsEmpty ? [] : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
+    /// <summary>The files that were not checked whole, or whose properties say what their pages do not.</summary>
+    private async Task<ImmutableArray<NotableFile>> Notable(ImmutableArray<AttachedFile> files, CancellationToken cancellation)
+    {
+        var all = files.IsEmpty ? [] : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
+        List<NotableFile> notable = [];
+        foreach (var properties in all)
+        {
+            var file = files.First(it => it.Id == properties.Id);
+            if (properties is not { Authors: "", Reading: FileReading.Everything } || await HasHiddenTitle(file, properties.Title))
+            {
+                notable.Add(new(file.Name, properties));
+            }
+        }
+
+        return [.. notable];
+
+        // The text has the title once as a property, and again if it is on a page.
+        async Task<bool> HasHiddenTitle(AttachedFile file, string title) =>
+            title.Length > 0 && (await Texts([file], cancellation))[0].Text.AsSpan().Count(title) < 2;
+    }
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>
     public static string? Error(DeskRequest it) => it.Text(Wrong).Split(' ', 2) switch

@@ -6,6 +6,7 @@ using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Networks;
 
@@ -44,6 +45,7 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         return new(form
             .Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
             .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
+            .Logo(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
             .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted"));
     }
 

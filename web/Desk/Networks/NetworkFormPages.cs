@@ -6,6 +6,8 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Pictures;
+using NetworkBackend.Web.Desk.SitePages;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Networks;
@@ -54,7 +56,8 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         Form<NetworkProfile> form = new(profile) { Version = saved?.Version ?? 0, Stream = ("network", $"{saved?.Id}"), IsPublic = true };
         return form
             .Text(NetworkProfileFields.Name, words.TheirName, "navn")
-            .Text(NetworkProfileFields.Purpose, words.NetworkPurpose, "formal")
+            .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
+            .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
             .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null,
                 (it, request) => it with { Kind = request.Choice("slag", it.Kind) })
             .Add(Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),

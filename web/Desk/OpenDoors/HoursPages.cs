@@ -7,7 +7,6 @@ using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
-using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
 
@@ -21,7 +20,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hoursPage", "GET", "/desk/{organisation}/apningstider", Role.Reader, Show),
-        new("saveHours", "POST", "/desk/{organisation}/apningstider", Role.Editor, editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, Write)),
+        new("saveHours", "POST", "/desk/{organisation}/apningstider", Role.Editor, editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, CentreForm.Write)),
         new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
             { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = ["stengt", "vanlig", "tider"] },
         new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
@@ -33,19 +32,6 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     private async Task<DeskResponse> Show(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
         await ProfilePages.Load(request, cancellation) is not { } model ? DeskResponse.To(request.At.Home) : await renderer.Desk<ProfilePage>(
             refusal is null ? request.At : request.At.With(refusal), model with { Hours = model.Hours with { Asked = refusal } });
-
-    /// <summary>Saves the week. Whoever saves it has seen all of it, so it is checked.</summary>
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, CentreModel model, CancellationToken cancellation)
-    {
-        var (request, today) = (edit.Request, edit.Request.At.Site.Today);
-        if (model.Hours.Week(request, today) is not { } week)
-        {
-            return DeskWords.Unreadable(request.At.Words.NoSuchTime);
-        }
-
-        var hours = model.Week.Bind(request) with { Week = week, Checked = today };
-        return (await grains.Hours(request.Organisation).Put(edit.Command, hours, cancellation)).Select(_ => DeskResponse.To(request.Path, "lagret"));
-    }
 
     /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
     private async Task<DeskResponse> SaveException(DeskRequest it, CancellationToken cancellation)

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
 using NetworkBackend.Html.Converting;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Pictures;
 
 namespace NetworkBackend.Web.Desk.Pasting;
 
@@ -12,7 +13,18 @@ internal sealed class PastingPages : IDeskSection
     private const int Longest = 2_000_000;
 
     public ImmutableArray<DeskPage> Pages =>
-        [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Convert(it)))];
+        [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
+
+    private static DeskResponse Answer(DeskRequest request) => request.Line("som") == "bilder" ? NamePictures(request) : Convert(request);
+
+    /// <summary>Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.</summary>
+    private static DeskResponse NamePictures(DeskRequest request)
+    {
+        var words = request.At.Words;
+        var names = HtmlPictures.NamesIn(request.Text("html", Longest));
+        var list = string.Join(", ", names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}"));
+        return new() { Page = names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.", MediaType = "text/plain; charset=utf-8" };
+    }
 
     /// <summary>
     /// Converts the field <c>html</c> or <c>tekst</c> to Markdown, or with <c>som=html</c> to HTML for editing. With any other status, the browser keeps the

@@ -1,14 +1,58 @@
 using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Pictures;
 
-/// <summary>The pictures that an organisation's staff may see, also those that are not public.</summary>
-internal sealed class DeskPictures(IGrainFactory grains) : IDeskSection
+/// <summary>Shows staff their pictures, also those that are not public, and uploads and erases single ones.</summary>
+internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, PictureUploads uploads) : IDeskSection
 {
-    public ImmutableArray<DeskPage> Pages => [new("deskPicture", "GET", "/desk/{organisation}/bilder/{id}-{bredde}.jpg", Role.Reader, Show)];
+    private const string Erasure = "/desk/{organisation}/saker/bilder/{id}";
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("deskPicture", "GET", "/desk/{organisation}/bilder/{id}-{bredde}.jpg", Role.Reader, Show),
+        new("addPicture", "POST", "/desk/{organisation}/bilder", Role.Editor, Upload) { KeepsNothing = true },
+        new("erasePicturePage", "GET", Erasure, Role.Editor, renderer.Shows<ErasePicturePage, PictureView>(Own)),
+        new("erasePicture", "POST", Erasure, Role.Editor, Erase),
+    ];
+
+    public static string AddressOfErasure(DeskContext at, PictureId id) => $"{at.Home}/saker/bilder/{id}";
+
+    /// <summary>Answers the desk's script with the id of the picture, or with a message for staff.</summary>
+    private async Task<DeskResponse> Upload(DeskRequest request, CancellationToken cancellation)
+    {
+        var stored = await uploads.Store(request, cancellation);
+        var id = stored.TextOrNull(PictureUploads.Id);
+        return new()
+        {
+            Page = id ?? stored.At.Error ?? request.At.Words.UnreadablePicture,
+            MediaType = "text/plain; charset=utf-8",
+            Status = id is null ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK,
+        };
+    }
+
+    private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
+    {
+        if (await Own(request, cancellation) is not { } found)
+        {
+            return request.ToSection();
+        }
+
+        var erased = await grains.Picture(found.Picture.Id).Remove(request.Command(), cancellation);
+        return erased.Succeeded
+            ? DeskResponse.To($"{request.At.Home}/saker", "slettet")
+            : await renderer.Desk<ErasePicturePage>(request.At.With(erased.Refusal), found);
+    }
+
+    private async Task<PictureView?> Own(DeskRequest request, CancellationToken cancellation)
+    {
+        var found = request.Id<PictureId>() is { } id ? (await grains.Picture(id).See(request.By, cancellation)).Value : null;
+        return found?.Owner == request.Organisation ? found : null;
+    }
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
         it.Id<PictureId>() is { } id && it.NumberInPath("bredde") is { } width && (await grains.Picture(id).See(it.By, cancellation)).Succeeded

@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Words;
@@ -9,6 +12,12 @@ namespace NetworkBackend.Web.Desk.Pictures;
 /// <summary>Pictures uploaded with a form. They are stored immediately, so that nobody has to choose them again after an error.</summary>
 internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encode) : ISingleton
 {
+    /// <summary>The input for the file of the only or first picture.</summary>
+    public const string First = "bilde";
+
+    /// <summary>The input for files that are added to a <see cref="GalleryForm"/>.</summary>
+    public const string More = "flere-bilder";
+
     /// <summary>The hidden field with the id of the picture.</summary>
     public const string Id = "bilde-id";
 
@@ -19,37 +28,81 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     public static async Task<ShownPicture?> Find(DeskContext at, PictureId? id, CancellationToken cancellation = default) =>
         id is { } picture ? (await at.Grains.PictureQueries.Find([picture], cancellation)).FirstOrDefault() : null;
 
+    /// <summary>Returns those pictures of an update that are not deleted, in their order.</summary>
+    public static async Task<ImmutableArray<Figure>> Figures(DeskContext at, UpdateContent content, CancellationToken cancellation = default)
+    {
+        var found = await at.Grains.PictureQueries.Find([.. content.Pictures.Select(it => it.Id)], cancellation);
+        return [.. content.Pictures.Join(found, it => it.Id, it => it.Id, (texts, picture) => new Figure(picture, texts.Caption, texts.Credit))];
+    }
+
     /// <summary>The fields that <see cref="PictureFields"/> shows.</summary>
     public static async Task<Field[]> Fields(DeskContext at, PictureId? stored, CancellationToken cancellation)
     {
-        var (picture, words) = (await Find(at, stored, cancellation), at.Words);
-        var description = Field.Group(
-            words.WhatItShows,
-            Field.Line(words.WhatItShows, "alt", picture?.Caption.Alt) with { MaxLength = PictureCaptionLimits.Alt, IsPublic = true },
-            Field.Checkbox(words.OnlyDecorates, "pynt", picture is { Caption.Alt.Length: 0 }, "ja"));
-        return [Field.Hidden(Id, picture?.Id.Value) with { Label = words.Picture, Fold = Form.Unplaced }, description with { Fold = Form.Unplaced }];
+        var picture = await Find(at, stored, cancellation);
+        var alt = picture?.Caption.Alt;
+        return [IdField(at.Words, picture?.Id), Description(at.Words, alt, isDecoration: alt is "", suffix: "")];
     }
 
-    /// <summary>Stores the picture that a form was sent with. Returns the request with its id, or with an error message.</summary>
+    public static Field IdField(DeskWords words, PictureId? picture) =>
+        Field.Hidden(Id, picture?.Value) with { Label = words.Picture, Fold = Form.Unplaced };
+
+    /// <summary>The alternative text, and the box that says that none is needed. The suffix ends both names.</summary>
+    public static Field Description(DeskWords words, string? alt, bool isDecoration, string suffix)
+    {
+        var text = Field.Line(words.WhatItShows, $"alt{suffix}", alt) with { MaxLength = PictureCaptionLimits.Alt, IsPublic = true };
+        var box = Field.Checkbox(words.OnlyDecorates, $"pynt{suffix}", isDecoration, "ja");
+        return Field.Group(words.WhatItShows, text, box) with { Fold = Form.Unplaced };
+    }
+
+    /// <summary>Stores the pictures that a form was sent with. Returns the request with their ids, and names those that failed.</summary>
     public async Task<DeskRequest> Store(DeskRequest request, CancellationToken cancellation)
     {
-        if (!request.At.MayEdit || await request.File("bilde", cancellation) is not { } file)
+        request = request.Has(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
+        request = request.Has(LogoForm.Removed) ? request.WithFields((LogoForm.Id, ""), (LogoForm.Removed, default)) : request;
+        var order = PictureOrder.Moved(PictureOrder.Parse(request.Text(PictureOrder.Name)), request.Text(PictureOrder.Move));
+        var files = request.Form.Files.Where(it => it is { Name: First or More or LogoForm.File, Length: > 0 } && request.At.MayEdit);
+        List<string> unreadable = [];
+        foreach (var (index, file) in files.Index())
         {
-            return request.Has(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
+            var isFirst = file == request.Form.Files[First];
+            var alt = isFirst ? request.Line("alt", PictureCaptionLimits.Alt) : "";
+            switch (await Store(request, file, $":picture-{index}", alt, cancellation))
+            {
+                case null:
+                    unreadable.Add(request.At.Words.Quote(file.FileName));
+                    break;
+                case { Refusal: { } refusal }:
+                    request = request.With(refusal);
+                    break;
+                case { Value: { } stored } when isFirst || file.Name == LogoForm.File:
+                    request = request.WithFields((isFirst ? Id : LogoForm.Id, stored.Picture.Id.Value));
+                    break;
+                case { Value: { } stored }:
+                    order = order.Add(stored.Picture.Id);
+                    break;
+            }
         }
 
-        if (await encode(file, cancellation) is not { IsEmpty: false } sizes)
-        {
-            return request.With($"{request.At.Words.Quote(request.Form.Files["bilde"]!.FileName)}: {request.At.Words.UnreadablePicture}");
-        }
-
-        var id = request.Made<PictureId>("pic", ":picture");
-        PictureCaption caption = new(request.Line("alt", PictureCaptionLimits.Alt));
-        var stored = await grains.Picture(id).Store(request.Command(":picture"), request.Organisation, caption, sizes, cancellation);
-        return stored.Succeeded ? request.WithFields((Id, id.Value), (Removed, default)) : request.With(stored.Refusal);
+        request = order.IsEmpty ? request : request.WithFields((PictureOrder.Name, string.Join(' ', order)));
+        return unreadable.Count == 0 ? request : request.With($"{string.Join(", ", unreadable)}: {request.At.Words.UnreadablePicture}");
     }
 
-    /// <summary>An empty description means decoration, so the form has to say that it is meant.</summary>
-    public static Refusal? Undescribed(Edit edit) => edit is { Picture: not null, PictureAlt: "" } && !edit.Request.Has("pynt")
-        ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture) : null;
+    /// <summary>An empty description means decoration, so the form has to say that it is meant, or have a caption.</summary>
+    public static Refusal? Undescribed(Edit edit)
+    {
+        var isMeant = edit.Request.Has("pynt") || edit.Request.TextOrNull(GalleryForm.CaptionName(edit.Picture)) is not null;
+        return edit is { Picture: not null, PictureAlt: "" } && !isMeant ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture) : null;
+    }
+
+    /// <summary>Null if the file is no picture.</summary>
+    private async Task<Outcome<PictureView>?> Store(
+        DeskRequest request, IFormFile file, string step, string alt, CancellationToken cancellation)
+    {
+        var content = new byte[file.Length];
+        await using var stream = file.OpenReadStream();
+        await stream.ReadExactlyAsync(content, cancellation);
+        var sizes = await encode(content, cancellation);
+        var picture = grains.Picture(request.Made<PictureId>("pic", step));
+        return sizes.IsEmpty ? null : await picture.Store(request.Command(step), request.Organisation, new(alt), sizes, cancellation);
+    }
 }

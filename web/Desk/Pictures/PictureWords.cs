@@ -9,6 +9,48 @@ internal static class PictureWords
     {
         public string Picture => words["Bilde", "Bilde", "Picture"];
         public string ChoosePicture => words["Legg til bilde", "Legg til bilde", "Add a picture"];
+        public string ChoosePictures => words["Legg til bilder", "Legg til bilde", "Add pictures"];
+        public string Caption => words["Bildetekst", "Bildetekst", "Caption"];
+        public string Credit => words["Fotograf", "Fotograf", "Photographer"];
+        public string Byline => words["Skrevet av", "Skriven av", "Written by"];
+        public string MovePictureUp => words["Flytt opp", "Flytt opp", "Move up"];
+        public string MovePictureDown => words["Flytt ned", "Flytt ned", "Move down"];
+        public string PutPictureFirst => words["Sett først", "Set først", "Put first"];
+        public string FirstPictureLeads => words[
+            "Det første bildet står øverst i saken og i lister. De andre står under teksten.",
+            "Det første bildet står øvst i saka og i lister. Dei andre står under teksten.",
+            "The first picture is shown at the top and in lists. The others follow the text."];
+        public string SendingPicture => words["Laster opp", "Lastar opp", "Uploading"];
+        public string PictureNotSent => words[
+            "Bildet kom ikke fram. Velg det på nytt. Alt annet står her fortsatt.",
+            "Bildet kom ikkje fram. Vel det på nytt. Alt anna står her framleis.",
+            "The picture did not arrive. Choose it again. Everything else is still here."];
+        public string PicturesHaveAddresses => words[
+            "Alle som har adressen til et bilde, kan åpne det, også når saken bare er for medlemmer.",
+            "Alle som har adressa til eit bilde, kan opne det, òg når saka berre er for medlemmer.",
+            "Anybody with a picture’s address can open it, even if the update is for members only."];
+        public string ErasePictureEverywhere => words[
+            "Slett bildet overalt",
+            "Slett bildet overalt",
+            "Erase the picture everywhere"];
+        public string ErasingPictureMeans => words[
+            "Bildet og bildeteksten blir borte fra alle saker, aktiviteter og sider, også fra tidligere versjoner.",
+            "Bildet og bildeteksten blir borte frå alle saker, aktivitetar og sider, òg frå tidlegare versjonar.",
+            "The picture and its caption disappear from all updates, activities and pages, and from their earlier versions."];
+        public string PicturesLeftOut => words[
+            "Teksten er limt inn uten disse bildene",
+            "Teksten er limt inn utan desse bilda",
+            "The text was pasted without these pictures"];
+        public string PicturesComeAlong => words[
+            "Bildene blir også slik du ser dem her.",
+            "Bilda blir òg slik du ser dei her.",
+            "The pictures also become as you see them here."];
+        public string Logo => words["Logo", "Logo", "Logo"];
+        public string RemoveLogo => words["Ta bort logoen", "Ta bort logoen", "Remove the logo"];
+        public string LogoIsWhole => words[
+            "Logoen vises alltid hel, på hvit bakgrunn.",
+            "Logoen blir alltid vist heil, på kvit bakgrunn.",
+            "The logo is always shown whole, on white."];
         public string AnotherPicture => words["Velg et annet bilde", "Vel eit anna bilde", "Choose another picture"];
         public string RemovePicture => words["Ta bort bildet", "Ta bort bildet", "Remove the picture"];
         public string WhatItShows => words[

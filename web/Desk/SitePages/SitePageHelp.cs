@@ -16,6 +16,11 @@ internal static class SitePageHelp
                     $"Åpne siden, rett teksten, og trykk på **{words.Publish}**. Sentrene som koordinerer nettverket, kan gjøre dette.",
                     $"Opne sida, rett teksten, og trykk på **{words.Publish}**. Sentera som koordinerer nettverket, kan gjere dette.",
                     $"Open the page, edit the text, and press **{words.Publish}**. The centres that coordinate the network can do this."]),
+            new(words["Endre forsiden", "Endre framsida", "Change the front page"],
+                words[
+                    $"Ledere hos dem som koordinerer nettverket, velger **{words.FrontPageOfSite}**.",
+                    $"Leiarar hos dei som koordinerer nettverket, vel **{words.FrontPageOfSite}**.",
+                    $"Leaders of the network’s coordinators choose **{words.FrontPageOfSite}**."]),
         ];
     }
 }

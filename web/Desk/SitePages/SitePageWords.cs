@@ -21,6 +21,14 @@ internal static class SitePageWords
             "Her skriver du teksten på bokmål. Bytt språk for å endre de andre.",
             "Her skriv du teksten på nynorsk. Byt språk for å endre dei andre.",
             "You are writing the English text of this page. To change the Norwegian one, choose ‘Norsk’ at the top."];
+        public string FrontPageOfSite => words[
+            "Forsiden: logo, navn og innledning",
+            "Framsida: logo, namn og innleiing",
+            "The front page: logo, name and introduction"];
+        public string Introduction => words[
+            "Innledning på forsiden: hva er nettverket til for?",
+            "Innleiing på framsida: kva er nettverket til for?",
+            "Introduction on the front page: what is the network for?"];
         public string NewPage => words["Ny side", "Ny side", "New page"];
     }
 }

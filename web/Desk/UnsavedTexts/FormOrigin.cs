@@ -55,6 +55,7 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
     /// <summary>What somebody wrote in the fields that they changed, without the ids of uploads.</summary>
     public static IEnumerable<string> TextsIn(IEnumerable<TypedField> fields) => fields
         .Where(it => IsChanged(it) && it.Name is not (PictureUploads.Id or PictureUploads.Removed or FileUploads.Ids or FileUploads.Removed))
+        .Where(it => it.Name is not (PictureOrder.Name or LogoForm.Id or LogoForm.Removed))
         .SelectMany(it => it.Values).Where(it => it.Length > 0);
 
     /// <summary>The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text that was changed.</summary>
@@ -75,7 +76,7 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
     /// True for a hidden field that says which version the form is based on. If that has changed, saving merges both or shows both, so the old value has to
     /// stay.
     /// </summary>
-    public static bool IsBase(string name) => name is "versjon" or "fra-versjon" or FormMerge.Base or FileUploads.Before
+    public static bool IsBase(string name) => name is "versjon" or "fra-versjon" or FormMerge.Base or FileUploads.Before or PictureOrder.Before
         or "fra-nb" or "fra-nn" or "fra-nb-x-lettlest" or "fra-se" or "fra-en"; // of news, until 0.4
 
     /// <summary>Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.</summary>

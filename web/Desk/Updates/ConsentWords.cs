@@ -94,8 +94,8 @@ internal static class ConsentWords
         /// <summary>Says what has happened to the picture, to each file, and to films and sound.</summary>
         public IEnumerable<string> ChangesBesideText(UpdateContent before, UpdateContent now) =>
         [
-            .. before.Picture == now.Picture ? [] : new[] { now.Picture is null ? words.IsRemoved(words.Picture)
-                : words["Nytt bilde.", "Nytt bilde.", "New picture."] },
+            .. words.ChangesOfPictures(before.Pictures, now.Pictures),
+            .. before.Byline == now.Byline ? [] : new[] { now.Byline is null ? words.IsRemoved(words.Byline) : $"{words.Byline}: {now.Byline}" },
             .. now.Files.ExceptBy(before.Files.Select(it => it.Id), it => it.Id).Select(file => before.Files.Any(it => it.Address == file.Address)
                 ? words.NewVersionOf(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
             .. before.Files.ExceptBy(now.Files.Select(it => it.Address), it => it.Address)
@@ -106,6 +106,29 @@ internal static class ConsentWords
                 $"New or changed link: {it.Url}"]),
             .. before.Media.Select(it => it.Url).Except(now.Media.Select(it => it.Url)).Select(words.IsRemoved),
         ];
+
+        private IEnumerable<string> ChangesOfPictures(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> now)
+        {
+            foreach (var (index, picture) in now.Index().Where(it => !before.Contains(it.Item)))
+            {
+                var change = before.Any(it => it.Id == picture.Id)
+                    ? words["Ny bildetekst eller fotograf.", "Ny bildetekst eller fotograf.", "New caption or photographer."]
+                    : words["Nytt bilde.", "Nytt bilde.", "New picture."];
+                yield return now.Count == 1 ? change : $"{words.Picture} {index + 1}: {change}";
+            }
+
+            var oldIds = before.Select(it => it.Id).ToArray();
+            var newIds = now.Select(it => it.Id).ToArray();
+            foreach (var removed in before.ExceptBy(newIds, it => it.Id))
+            {
+                yield return words.IsRemoved(removed.Caption is { } caption ? $"{words.Picture} {words.Quote(caption)}" : words.Picture);
+            }
+
+            if (!oldIds.Intersect(newIds).SequenceEqual(newIds.Intersect(oldIds)))
+            {
+                yield return words["Bildene har ny rekkefølge.", "Bilda har ny rekkjefølgje.", "The pictures are in a new order."];
+            }
+        }
 
         private string IsRemoved(string what) => words[$"Tatt bort: {what}", $"Teke bort: {what}", $"Removed: {what}"];
 

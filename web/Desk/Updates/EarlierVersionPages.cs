@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
@@ -55,7 +56,12 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         if (it.Button == Back)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
-            UpdateChange change = new(found.Version.Content.Texts, null, null, null, null) { Kind = UpdateChangeKind.NewContent };
+            UpdateChange change = new(found.Version.Content.Texts, null, null, null, null)
+            {
+                Kind = UpdateChangeKind.NewContent,
+                Pictures = await RemainingPictures(it, found.Version.Content, cancellation),
+                Byline = found.Version.Content.Byline ?? "",
+            };
             var taken = await grains.Update(found.Update.Id).Revise(it.Command(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}", "lagret")
                 : await renderer.Desk<EarlierVersionPage>(it.At.With(taken.Refusal), found);
@@ -76,9 +82,26 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var (then, now) = (version.Content, update.Content);
         var isCorrected = then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
-            || (then.Picture != now.Picture && await PictureUploads.Find(it.At, then.Picture, cancellation) is not null);
+            || (then.Byline is not null && then.Byline != now.Byline)
+            || (await RemainingPictures(it, then, cancellation)).Any(old => !now.Pictures.Any(picture => Contains(picture, old)));
         return new(update, version, isCorrected);
     }
+
+    private static bool Contains(UpdatePicture current, UpdatePicture earlier) => current == earlier || earlier == new UpdatePicture(current.Id);
+
+    private static async Task<ImmutableArray<UpdatePicture>> RemainingPictures(
+        DeskRequest request, UpdateContent content, CancellationToken cancellation)
+    {
+        var figures = await PictureUploads.Figures(request.At, content, cancellation);
+        return [.. figures.Select(it => new UpdatePicture(it.Picture.Id, it.Caption, it.Credit))];
+    }
+
+    private static IEnumerable<string> TextsOf(UpdateContent? content) => content is null ? [] :
+    [
+        .. content.Texts.Select(PublicForm.TextOf),
+        .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
+        .. UpdateContentFields.Byline.Values(content),
+    ];
 
     private async Task<UpdateView?> Own(DeskRequest it, CancellationToken cancellation) =>
         it.Id<UpdateId>() is { } id && (await grains.Update(id).Get(it.By, cancellation)).Value is { State: UpdateState.Published } update
@@ -94,6 +117,6 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var now = (await grains.Update(id).Get(it.By, cancellation)).Value;
         var then = (await grains.Update(id).Revision(it.By, number, cancellation)).Value;
-        return PublicForm.Of([.. now?.Content.Texts.Select(PublicForm.TextOf) ?? []], then?.Content.Texts.Select(PublicForm.TextOf) ?? []);
+        return PublicForm.Of([.. TextsOf(now?.Content)], TextsOf(then?.Content));
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.Materials;
+using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
 
@@ -30,6 +31,19 @@ internal static class ItemHelp
                     $"**{words.Share}** gir deg adressen til Facebook eller e-post.",
                     $"**{words.Share}** gir deg adressa til Facebook eller e-post.",
                     $"**{words.Share}** gives you the address for Facebook or an e-mail."]),
+            new(words["Ha bilder i saken", "Ha bilde i saka", "Put pictures in an update"],
+                words[
+                    $"Trykk på **{words.ChoosePictures}**, og velg opptil 30. Skriv hva hvert bilde viser, eller en bildetekst.",
+                    $"Trykk på **{words.ChoosePictures}**, og vel opptil 30. Skriv kva kvart bilde viser, eller ein bildetekst.",
+                    $"Press **{words.ChoosePictures}**, and choose up to 30. Say what each one shows, or give it a caption."],
+                words[
+                    $"Pilene endrer rekkefølgen. **{words.RemovePicture}** gjelder bare denne saken.",
+                    $"Pilene endrar rekkjefølgja. **{words.RemovePicture}** gjeld berre denne saka.",
+                    $"The arrows change the order. **{words.RemovePicture}** applies only to this update."],
+                words[
+                    $"Vil noen ikke være med på et bilde, velg **{words.ErasePictureEverywhere}**.",
+                    $"Vil nokon ikkje vere med på eit bilde, vel **{words.ErasePictureEverywhere}**.",
+                    $"If somebody does not want to be in a picture, choose **{words.ErasePictureEverywhere}**."]),
             new(words["Få andre sentre med på saken", "Få andre senter med på saka", "Get other centres behind an update"],
                 words[
                     $"Velg **{words.ChooseCentres}**. De som svarer ja, får navnet sitt på saken.",

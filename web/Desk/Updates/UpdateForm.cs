@@ -5,6 +5,7 @@ using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Materials;
 using NetworkBackend.Web.Desk.Networks;
+using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Updates;
@@ -52,6 +53,7 @@ internal static class UpdateForm
         return form
             .AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) => it with { Texts = TextsIn(request, texts, form) })
             .Folded(words.LanguagesAndMore)
+            .Text(UpdateContentFields.Byline, words.Byline, "skrevet-av")
             .Tags(UpdateContentFields.Tags, words)
             .Topics(typed.At, content.Topics, (it, topics) => it with { Topics = topics })
             .Add(Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with { Fold = Form.Unplaced },
@@ -76,8 +78,8 @@ internal static class UpdateForm
         return [title with { IsRequired = isOnly, Language = language }, body with { Type = InputType.Editor, Language = language }];
     }
 
-    /// <summary>True for the buttons that save nothing: the preview, and another language.</summary>
-    public static bool OnlyShows(DeskRequest request) => request.Button == "vis" || request.Has("sprak");
+    /// <summary>True for the buttons that save nothing: the preview, another language, and moving a picture.</summary>
+    public static bool OnlyShows(DeskRequest request) => request.Button == "vis" || request.Has("sprak") || request.Has(PictureOrder.Move);
 
     /// <summary>When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time is removed.</summary>
     public static Publication? PublicationIn(DeskRequest request, UpdateView? saved) => (request.Button, request.Time("nar")) switch
@@ -88,6 +90,13 @@ internal static class UpdateForm
         (not "uten", { } time) => new(time),
         _ => Publication.Unscheduled,
     };
+
+    /// <summary>The languages whose text stayed as it was, although the original, which comes first, was changed.</summary>
+    public static IEnumerable<string> UnchangedTranslations(ImmutableArray<UpdateText> before, ImmutableArray<UpdateText> after)
+    {
+        var isChanged = before is [var original, ..] && after.Any(it => it.Language == original.Language && it != original);
+        return isChanged ? after.Intersect(before).Select(it => it.Language) : [];
+    }
 
     /// <summary>A language without title and text is none.</summary>
     private static ImmutableArray<UpdateText> TextsIn(DeskRequest request, UpdateText[] texts, Form form)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
@@ -27,6 +28,11 @@ public sealed record UpdateFormModel(
     UpdateId Id, UpdateView? Saved, Form<UpdateContent> Form, ImmutableArray<OrganisationId> Unattended, UpdateContent? Preview = null)
     : IFormModel<UpdateContent>
 {
+    public required GalleryForm Gallery { get; init; }
+
+    /// <summary>The languages that the writer left alone when they changed the original just now.</summary>
+    public ImmutableArray<string> UnchangedTranslations { get; init; } = [];
+
     /// <summary>True if other centres have their names on it, so that the writer has to say what a change is.</summary>
     public bool HasOtherNames => Saved?.Centres.Any(it => it.Consent == ConsentState.Accepted) == true;
 
@@ -39,6 +45,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 {
     /// <summary>The query parameter after a form that asked other centres.</summary>
     private const string Asked = "spurt";
+
+    /// <summary>The query parameter with the language of a translation that was not changed with its original.</summary>
+    private const string Unchanged = "uendret";
 
     public ImmutableArray<DeskPage> Pages =>
     [
@@ -107,21 +116,32 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         var (saved, site) = ((await grains.Update(id).Get(request.By, cancellation)).Value, request.At.Site);
         var networks = await NetworkChoice.Load(request, request.Organisation, saved?.Content.Networks, cancellation);
+        var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", saved?.Content.Pictures ?? [], cancellation);
         var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
-            .AddEach(await PictureUploads.Fields(request.At, saved?.Content.Picture, cancellation));
-        return new(id, saved, form, await grains.UpdateQueries.Unattended([.. site.Names.Keys], cancellation)) { Networks = networks };
+            .AddEach(gallery.Fields);
+        return new(id, saved, form, await grains.UpdateQueries.Unattended([.. site.Names.Keys], cancellation))
+        {
+            Networks = networks,
+            Gallery = gallery,
+            UnchangedTranslations = [.. UpdateForm.AllLanguages.Where(it => request.Query[Unchanged].Contains(it))],
+        };
     }
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, UpdateFormModel model, CancellationToken cancellation)
     {
         var (request, update, publishes) = (edit.Request, grains.Update(model.Id), edit.Request.Button is "publiser" or "na");
-        var content = model.Form.Bind(request) with { Picture = edit.Picture, Files = edit.Files };
+        var content = model.Form.Bind(request).WithPictures(model.Gallery.Pictures(edit)) with { Files = edit.Files };
         if (UpdateForm.OnlyShows(request))
         {
             return await renderer.Desk<UpdateFormPage>(request.At, model with { Preview = request.Button == "vis" ? content : null });
         }
 
-        var change = ChangeIn(request, content, model.Saved) with { PictureAlt = edit.PictureAlt, RequiresBody = publishes };
+        if (request.At.Conflicts.IsEmpty && model.Gallery.Undescribed(edit) is { } undescribed)
+        {
+            return undescribed;
+        }
+
+        var change = ChangeIn(request, content, model.Saved) with { AltTexts = model.Gallery.AltTexts(edit), RequiresBody = publishes };
         var invited = change.InviteMembers.AddRange(change.Invite ?? []);
         if (content.Audience == Audience.Public && model.Networks.ForJoint(request, invited) is { } national)
         {
@@ -131,11 +151,21 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         UpdateDraft draft = new(request.Organisation, content with { Files = [] }, change.Invite ?? [], PublishAt: change.Then?.At)
         {
             Publish = change.Then is { IsNow: true }, Files = change.Files ?? [],
-            InviteMembers = change.InviteMembers, PictureAlt = edit.PictureAlt, RequiresBody = publishes,
+            InviteMembers = change.InviteMembers, AltTexts = change.AltTexts, RequiresBody = publishes,
         };
         var saved = request.Text("nar").Length > 0 && request.Time("nar") is null ? DeskWords.Unreadable(request.At.Words.GiveTime)
             : await (model.Saved is null ? update.Draft(request.Command(), draft, cancellation) : update.Revise(edit.Command, change, cancellation));
         var address = !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
+        foreach (var language in UpdateForm.UnchangedTranslations(model.Saved?.Content.Texts ?? [], content.Texts))
+        {
+            address = QueryHelpers.AddQueryString(address, Unchanged, language);
+        }
+
+        if (saved.Succeeded)
+        {
+            await model.Gallery.EraseDiscarded(edit, cancellation);
+        }
+
         return saved.Select(it => DeskResponse.To(address, it switch
         {
             { PublishAt: not null } => "planlagt",
@@ -152,8 +182,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var asked = request.Centres("spor").Concat(regional.Select(it => it.Id)).Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
         return new(Changed(it => it.Texts), Changed(it => it.Topics), Changed(it => it.Tags), Changed(it => it.Networks), asked.Any() ? [.. asked] : null)
         {
-            Picture = typed.Picture == stored.Picture ? null : typed.Picture,
-            HasNoPicture = typed.Picture is null && stored.Picture is not null,
+            Pictures = Changed(it => it.Pictures),
+            Byline = typed.Byline == stored.Byline ? null : typed.Byline ?? "",
             Files = Changed(it => it.Files.Select(file => file.Id)),
             Media = Changed(it => it.Media),
             OriginalUrl = typed.OriginalUrl == stored.OriginalUrl ? null : typed.OriginalUrl ?? "",

@@ -47,6 +47,11 @@ internal sealed class UpdateMessages : IDeskMessages
             "Nokon har sletta dette utkastet. Det du skreiv, står her framleis. Du kan hente utkastet tilbake under Saker, Sletta.",
             "Someone has deleted this draft. What you wrote is still here. You can bring the draft back under Updates, Deleted."),
         new(
+            "update.too_many_pictures",
+            "En sak kan ha opptil 30 bilder. Ta bort noen først.",
+            "Ei sak kan ha opptil 30 bilde. Ta bort nokre først.",
+            "An update can have up to 30 pictures. Remove some first."),
+        new(
             "update.no_body",
             "Skriv litt tekst før du publiserer.",
             "Skriv litt tekst før du publiserer.",

@@ -113,7 +113,6 @@ function keepTyped(form) {
   const number = form.elements.namedItem('nr');
   // Nothing to type.
   if (!(origin instanceof HTMLInputElement) || !(number instanceof HTMLInputElement)) return;
-  const names = new Set(['nr', 'opphav', ...origin.value.split('|').slice(3).map((it) => it.slice(0, -9))]);
   const state = Object.assign(document.createElement('p'), { className: 'by' });
   state.setAttribute('role', 'status');
   form.append(state);
@@ -128,6 +127,7 @@ function keepTyped(form) {
     clearTimeout(timer);
     isTyped = false;
     turn += 1;
+    const names = new Set(['nr', 'opphav', ...origin.value.split('|').slice(3).map((it) => it.slice(0, -9))]);
     const fields = [...new FormData(form)].filter(([name, value]) => names.has(name.replace('~html', '')) && typeof value === 'string');
     const body = `${new URLSearchParams(/** @type {[string, string][]} */ (fields))}`;
     const text = { writer, to: `${keep}?tur=${turn}`, page: origin.value.split('|')[0], at: Date.now(), body };

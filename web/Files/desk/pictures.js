@@ -71,7 +71,7 @@ function preparePicture(input) {
     }
     askForWords();
     if (!file || !picture) return;
-    picture.className = 'thumb';
+    picture.className = 'thumb whole';
     picture.alt = '';
     place.replaceChildren(picture);
     input.closest('label')?.after(place);

@@ -39,6 +39,12 @@ async function convert(fields) {
 }
 
 /**
+ * Copied HTML without the pictures that are embedded in it, or lie on this computer.
+ * @param {string} html
+ */
+const withoutFiles = (html) => html.replace(/\ssrc="(data|file|blob):[^"]*"/gi, '');
+
+/**
  * Inserts what was copied in another program: at once as plain text, and with its headings, lists and links when the server has cleaned it.
  * @param {ClipboardEvent} event
  * @param {HTMLElement} into
@@ -60,7 +66,7 @@ async function paste(event, into, as) {
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
   const before = now();
-  const clean = await convert({ ...(html ? { html: html.replace(/\ssrc="(data|file|blob):[^"]*"/gi, '') } : { tekst: plain }), som: as });
+  const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain }), som: as });
   if (!clean || now() !== before) return; // somebody went on typing
   if (field) field.setSelectionRange(start, field.selectionEnd);
   else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, lengthBefore(into), true));
@@ -159,6 +165,13 @@ function edit(field) {
     event.preventDefault();
     event.stopImmediatePropagation();
     say(noPictures);
+  };
+  /** @param {ClipboardEvent} event */
+  const namePictures = async (event) => {
+    const html = event.clipboardData?.getData('text/html') ?? '';
+    if (!/<img\b/i.test(html)) return;
+    const message = (await convert({ html: withoutFiles(html), som: 'bilder' })) ?? noPictures;
+    if (message) say(message, 'done');
   };
   const isChanged = () => !text.hidden && parts() !== JSON.stringify(was.map((_, i) => i));
   /** @param {boolean} asItLooks */
@@ -271,6 +284,8 @@ function edit(field) {
   text.addEventListener('paste', (event) => refuse(event, event.clipboardData));
   text.addEventListener('paste', (event) => paste(event, text, 'html'));
   field.addEventListener('paste', (event) => paste(event, field, ''));
+  text.addEventListener('paste', namePictures);
+  field.addEventListener('paste', namePictures);
   text.addEventListener('compositionstart', () => (isComposing = true));
   text.addEventListener('compositionend', () => (isComposing = false));
   text.addEventListener('keydown', (event) => {

@@ -137,9 +137,9 @@ internal static class AtomFeed
             xml.Add("link", null, ("rel", "via"), ("href", via));
         }
 
-        if (entry.Picture is { } picture)
+        foreach (var figure in entry.Figures)
         {
-            xml.AddPicture(picture, request.Site);
+            xml.AddPicture(figure, request.Site);
         }
 
         foreach (var file in entry.Enclosures)

@@ -16,6 +16,9 @@ internal sealed record FeedAddresses(string Site)
     /// <summary>Creates paths without scheme and host.</summary>
     public static FeedAddresses Here { get; } = new("");
 
+    /// <summary>The language prefix of links to the site's pages.</summary>
+    public string Prefix { get; init; } = "";
+
     /// <summary>The URL of the WebSub hub.</summary>
     public string Hub => $"{Site}{HubEndpoints.Path}";
 
@@ -42,8 +45,9 @@ internal sealed record FeedAddresses(string Site)
     public string OfArchive(FeedId feed, long number, string query = "") => $"{Site}/feeds/{feed}/archives/{number}.atom{query}";
 
     /// <summary>The URL of an update's page on the site, optionally in a given language.</summary>
-    public string Of(UpdateId update, string? language = null) => $"{Site}{new SiteLinks("").Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
+    public string Of(UpdateId update, string? language = null) =>
+        $"{Site}{new SiteLinks(Prefix).Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
     /// <summary>The URL of a centre's or member's page on the site.</summary>
-    public string Of(SyndicatedParty party) => Site + (party.IsMember ? new SiteLinks("").OfMember(party.Id) : new SiteLinks("").Of(party.Id));
+    public string Of(SyndicatedParty party) => Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
 }

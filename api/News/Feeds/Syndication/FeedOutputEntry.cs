@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Api.Updates.Html;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
-using NetworkBackend.Pictures;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -38,7 +38,7 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
 
     public ImmutableArray<string> Categories { get; init; } = [];
 
-    public ShownPicture? Picture { get; init; }
+    public ImmutableArray<Figure> Figures { get; init; } = [];
 
     public ImmutableArray<Enclosure> Enclosures { get; init; } = [];
 
@@ -58,14 +58,14 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
         var updated = new[] { appeared, entry.Revised ?? default, entry.Returned ?? default }.Max();
         return new(FeedAddresses.IdOf(entry.Update), text.Title, text.Summary, addresses.Of(entry.Update, text.Language), updated)
         {
-            Html = RenderedTexts.Html(text.Body),
+            Html = RenderedTexts.Html(text.Body) + EntryHtml.AfterText(entry, text.Language, request.Site),
             Language = text.Language,
             Published = entry.Published,
             Appeared = appeared,
             Modified = entry.Revised is null && updated == entry.Published ? null : updated,
             Authors = [.. entry.Centres.Select(it => new FeedAuthor(it.Name, addresses.Of(it)))],
             Categories = [.. entry.Topics, .. entry.Tags],
-            Picture = entry.Picture,
+            Figures = entry.Figures(),
             Enclosures = Enclosure.Of(entry, request.Site),
             News = entry,
         };

@@ -14,7 +14,8 @@ internal sealed record FeedRequest(PublicList List, Selection Selection, Page Pa
     /// <summary>True for subscribers. They keep what earlier deliveries had, so they also get older entries that have changed.</summary>
     public bool IsForSubscribers { get; init; }
 
-    public FeedAddresses Addresses => new(Site);
+    /// <summary>Readers of an English feed get the site's English menu and help.</summary>
+    public FeedAddresses Addresses => new(Site) { Prefix = Selection.Language?.Split('-')[0] == "en" ? "/en" : "" };
 
     /// <summary>True for a page after the first.</summary>
     public bool IsLater => Page.After is not null;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Xml;
-using NetworkBackend.Pictures;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Pictures;
 
 namespace NetworkBackend.Api.Feeds.Syndication;
@@ -64,11 +64,12 @@ internal sealed class FeedXmlWriter : IDisposable
     public FeedXmlWriter AddIfAny(string name, string? text) => string.IsNullOrWhiteSpace(text) ? this : Add(name, text);
 
     /// <summary>Writes a picture as Media RSS, which readers of both RSS and Atom support.</summary>
-    public FeedXmlWriter AddPicture(ShownPicture picture, string site)
+    public FeedXmlWriter AddPicture(Figure figure, string site)
     {
         spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
-        Open("media:content", ("url", site + PictureUrls.Of(picture)), ("type", "image/jpeg"), ("medium", "image"));
-        return AddIfAny("media:description", picture.Caption.Alt).Close();
+        Open("media:content", ("url", site + PictureUrls.Of(figure.Picture)), ("type", "image/jpeg"), ("medium", "image"));
+        AddIfAny("media:credit", figure.Credit);
+        return AddIfAny("media:description", figure.Picture.Caption.Alt).Close();
     }
 
     /// <summary>Writes the length of a podcast, as all apps for podcasts read it.</summary>

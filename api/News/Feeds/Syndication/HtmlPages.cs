@@ -107,9 +107,12 @@ internal static class HtmlPages
         <article>
         <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
         {Byline(entry.News!, words)}<p lang="{entry.Language}">{HtmlEncode(entry.Summary)}</p>
-        </article>
+        {Gallery(entry, words)}</article>
 
         """;
+
+    private static string Gallery(FeedOutputEntry entry, FeedWords words) => entry.Figures.IsEmpty ? ""
+        : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.Of(entry.Figures, site: "", SiteWords.In(words.Language))}</div>\n";
 
     private static string Byline(SyndicatedEntry entry, FeedWords words)
     {

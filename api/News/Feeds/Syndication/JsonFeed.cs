@@ -42,7 +42,7 @@ internal static class JsonFeed
         ContentHtml: entry.Html,
         ContentText: entry.Html is null ? entry.Summary : null,
         Summary: entry.Html is null || entry.Summary.Length == 0 ? null : entry.Summary,
-        Image: entry.Picture is { } picture ? site + PictureUrls.Of(picture) : null,
+        Image: entry.Figures is [var lead, ..] ? site + PictureUrls.Of(lead.Picture) : null,
         DatePublished: entry.Published,
         DateModified: entry.Modified,
         Authors: entry.Authors,

@@ -79,9 +79,9 @@ internal static class RssFeed
 
     private static void Details(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
     {
-        if (entry.Picture is { } picture)
+        foreach (var figure in entry.Figures)
         {
-            xml.AddPicture(picture, request.Site);
+            xml.AddPicture(figure, request.Site);
         }
 
         // Most readers know one only: the sound of a podcast.

@@ -60,6 +60,17 @@ public sealed partial record SyndicatedEntry(
     ShownPicture? Picture = null,
     DateTimeOffset? Returned = null)
 {
+    /// <summary>Its pictures; empty if it has only a lead picture without caption and credit.</summary>
+    [Id(30)]
+    public ImmutableArray<Figure> Gallery { get; init; } = [];
+
+    /// <summary>Who wrote it.</summary>
+    [Id(31)]
+    public string? Byline { get; init; }
+
+    /// <summary>All its pictures, the lead picture first.</summary>
+    public ImmutableArray<Figure> Figures() => Gallery.IsEmpty && Picture is { } only ? [new(only)] : Gallery;
+
     /// <summary>Its files.</summary>
     [Id(0)]
     public ImmutableArray<AttachedFile> Files { get; init; } = [];

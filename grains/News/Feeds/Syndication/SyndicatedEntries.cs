@@ -125,6 +125,8 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
             Returned: body.HasReturned ? body.Joined : null)
         {
             Joined = row.Arrived ?? (Standing.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
+            Gallery = entry.Gallery,
+            Byline = body.Attached.Byline,
             Files = body.Attached.Files,
             Media = body.Attached.Media,
         };

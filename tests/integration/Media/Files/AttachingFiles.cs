@@ -26,7 +26,7 @@ public class AttachingFiles(RunningGateway gateway)
         Assert.Empty((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
 
         // The form shows the name too, so that nobody is asked twice.
-        await writer.Press("Rett teksten");
+        await writer.Press("Bytt fila");
         Assert.Matches("(?s)Kari Navngitt.*kan ikke lese alt", writer.Text);
         await writer.Press("Publiser");
         Assert.Single((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);

@@ -150,6 +150,27 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task corrects_a_caption_and_a_byline_and_leaves_the_caption_of_a_deleted_picture_erased()
+    {
+        var uploaded = await program.Send(
+            "POST", $"/v1/pictures?owner={centre}&alt=Fjell", new ByteArrayContent(Drawings.Png(8, 6)), ("Content-Type", "image/png"));
+        var id = uploaded.Text("id");
+        await SendWith("På vei", "Kari");
+        Assert.Equal("unchanged", (await SendWith("På vei", "Kari")).Text("result"));
+
+        var changed = await SendWith("Navngitt på toppen", "Ola");
+        Assert.Equal("Ola", changed.Text("byline"));
+        Assert.Equal("Navngitt på toppen", changed.Json.GetProperty("pictures")[0].GetProperty("caption").GetString());
+
+        (await program.Delete($"/v1/pictures/{id}")).IsStatus(204);
+        (await SendWith("Navngitt på toppen", "Ola")).IsProblem(422, "update.no_such_picture");
+        Assert.DoesNotContain("Navngitt", (await program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(), StringComparison.Ordinal);
+
+        Task<Reply> SendWith(string caption, string byline) =>
+            program.Put($"{Posts}/17", new { texts = Texts("Tur"), pictures = new[] { new { id, caption } }, byline });
+    }
+
+    [Fact]
     public async Task takes_an_original_at_the_desk_and_fixes_its_date()
     {
         await RunningGateway.Published(program, centre, "I dag");

@@ -25,6 +25,7 @@ internal sealed partial class MarkedStory
         {
             Media = [markers.Fill(MediaLinkFields.All, new MediaLink(MediaKind.Film, ""))], Material = new(MaterialKind.Report, []),
         };
+        content = content.WithPictures([markers.Fill(UpdatePictureFields.All, new UpdatePicture(picture))]);
         var (update, recommendations, last) = (Grains.Update(id), Grains.Recommendations(id), Text());
         await Done(update.Draft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
         await Done(update.Revise(By(), Saying(Text()) with { Then = Publication.Now }, default));
@@ -41,7 +42,7 @@ internal sealed partial class MarkedStory
         {
             (update, recommendations) = (Grains.Update(id), Grains.Recommendations(id));
             await Done(update.Revise(By(), Saying(clean) with { OriginalUrl = "" }, default));
-            await Done(update.Revise(By(), Saying(clean) with { HasNoPicture = true, Files = [], Media = [], ErasesEarlier = true }, default));
+            await Done(update.Revise(By(), Saying(clean) with { HasNoPicture = true, Byline = "", Files = [], Media = [], ErasesEarlier = true }, default));
             await Done(update.RedactComments(By(), Kbt, default));
             await Done(recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default));
             await Done(recommendations.Answer(By(), 1, answer, erasesEarlier: true, default));

@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>A picture of an update. Its alternative text belongs to the picture itself.</summary>
+/// <param name="Id">The picture.</param>
+/// <param name="Caption">The text below the picture.</param>
+/// <param name="Credit">Who took or made the picture.</param>
+[GenerateSerializer, Immutable, Alias("update-picture")]
+public sealed partial record UpdatePicture(
+    PictureId Id,
+    [Text(1000, ErasedBy.Redaction, Public = true)] string? Caption = null,
+    [Text(200, ErasedBy.Redaction, Public = true)] string? Credit = null)
+{
+    /// <summary>The most pictures of an update.</summary>
+    public const int Most = 30;
+}
+
+/// <summary>A picture with what an update says below it.</summary>
+[GenerateSerializer, Immutable, Alias("figure")]
+public sealed partial record Figure(ShownPicture Picture, string? Caption = null, string? Credit = null)
+{
+    /// <summary>True if anything stands below the picture.</summary>
+    public bool HasText => Caption is not null || Credit is not null;
+}
+
+/// <summary>Keeps the lead picture of an update and its gallery in step.</summary>
+public static class UpdatePictures
+{
+    extension(UpdateContent content)
+    {
+        /// <summary>All its pictures, the lead picture first.</summary>
+        public ImmutableArray<UpdatePicture> Pictures =>
+            content is { Gallery.IsEmpty: true, Picture: { } only } ? [new(only)] : content.Gallery;
+
+        /// <summary>The content with these pictures instead of its own. Blank captions and credits become null.</summary>
+        public UpdateContent WithPictures(IEnumerable<UpdatePicture> pictures)
+        {
+            ImmutableArray<UpdatePicture> all =
+                [.. pictures.Select(it => it with { Caption = Trimmed(it.Caption), Credit = Trimmed(it.Credit) })];
+            return content with
+            {
+                Picture = all.FirstOrDefault()?.Id,
+                Gallery = all is [{ Caption: null, Credit: null }] ? [] : all,
+            };
+        }
+
+        /// <summary>Replaces the first picture, and with it its caption. Null changes nothing.</summary>
+        public UpdateContent WithLead(PictureId? picture)
+        {
+            if (picture is not { } id || id == content.Picture)
+            {
+                return content;
+            }
+
+            var others = content.Pictures.Skip(1).ToArray();
+            var lead = others.FirstOrDefault(it => it.Id == id) ?? new(id);
+            return content.WithPictures([lead, .. others.Where(it => it != lead)]);
+        }
+
+        /// <summary>The content with this byline, or without any if it is blank.</summary>
+        public UpdateContent WithByline(string? byline) => content with { Byline = Trimmed(byline) };
+    }
+
+    private static string? Trimmed(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Pictures;
+
+/// <summary>The rules for the logos of centres, members and networks.</summary>
+internal static class Logos
+{
+    /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
+    public static PictureId? After(PictureId? sent, PictureId? stored) => (sent ?? stored) is { Value.Length: > 0 } logo ? logo : null;
+
+    /// <summary>A logo is public, so only somebody who could publish a picture may make it one.</summary>
+    public static async Task<Refusal?> CheckLogo(
+        this IGrainFactory grains, Caller by, PictureId? sent, PictureId? stored, CancellationToken cancellation)
+    {
+        if (After(sent, stored) is not { } logo || logo == stored)
+        {
+            return null;
+        }
+
+        var picture = await grains.Picture(logo).Get(cancellation);
+        return picture.Succeeded && by.MayEditFor(picture.Value.Owner) ? null : PictureRefusals.NoSuchLogo;
+    }
+
+    /// <summary>A use of its own kind, because a centre can have the same picture as its logo and as its picture.</summary>
+    public static ImmutableArray<Statement> Rows(string kind, string id, PictureId? before, PictureId? after) =>
+        PictureUses.Rows($"{kind}-logo", id, (before, PictureAudience.Everybody), (after, PictureAudience.Everybody));
+}

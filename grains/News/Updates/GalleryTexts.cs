@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>A picture in an event.</summary>
+/// <param name="Id">The picture.</param>
+/// <param name="Hash">The hash of its caption and credit; null if it has neither.</param>
+internal sealed record PictureHash(PictureId Id, string? Hash);
+
+/// <summary>Stores the caption and credit of each picture as a text of its own, so that they can be erased with it.</summary>
+internal static class GalleryTexts
+{
+    /// <summary>Matches the stored texts, for queries that leave them out.</summary>
+    public const string Pattern = "{\"id\":\"pic-%";
+
+    /// <summary>Returns a gallery as events have it, and the texts that are new.</summary>
+    /// <param name="gallery">The pictures.</param>
+    /// <param name="stored">The pictures so far. Hashes are salted, so an unchanged caption has to keep its own.</param>
+    public static (ImmutableArray<PictureHash>? Hashes, ImmutableArray<StoredText> Texts) Write(
+        ImmutableArray<UpdatePicture> gallery, IEnumerable<(UpdatePicture Picture, PictureHash Hash)> stored)
+    {
+        List<PictureHash> hashes = [];
+        List<StoredText> texts = [];
+        foreach (var picture in gallery)
+        {
+            var hash = stored.Where(it => it.Picture == picture).Select(it => it.Hash.Hash).FirstOrDefault();
+            if (hash is null && picture is not { Caption: null, Credit: null })
+            {
+                texts.Add(WrittenText.Salted(JournalJson.Write(picture)));
+                hash = texts[^1].Hash;
+            }
+
+            hashes.Add(new(picture.Id, hash));
+        }
+
+        return (gallery.IsEmpty ? null : [.. hashes], [.. texts]);
+    }
+
+    /// <summary>Reads a stored text, which is null if there is none, or if it was erased.</summary>
+    public static UpdatePicture Read(PictureId id, string? stored) =>
+        string.IsNullOrEmpty(stored) ? new(id) : JournalJson.Read<UpdatePicture>(stored);
+}

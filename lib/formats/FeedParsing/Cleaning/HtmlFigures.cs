@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
+using NetworkBackend.Html.Converting;
+
+namespace NetworkBackend.Sources.Cleaning;
+
+/// <summary>A picture in HTML.</summary>
+/// <param name="Address">Its URL.</param>
+/// <param name="Alt">Its alternative text; null if that says nothing.</param>
+/// <param name="Caption">Its caption as plain text; null for none.</param>
+internal sealed record HtmlFigure(string Address, string? Alt, string? Caption);
+
+/// <summary>Finds the captions of pictures, and takes them out of the text.</summary>
+internal static class HtmlFigures
+{
+    private const string Frames = "figure, .wp-caption, .gallery-item";
+    private const string Captions = "figcaption, .wp-caption-text, .gallery-caption";
+
+    public static ImmutableArray<HtmlFigure> In(string html, Uri? at) =>
+        Nesting.IsDeep(html) ? [] : [.. Find(Parse(html), at).Select(it => it.Figure)];
+
+    /// <summary>The HTML without the captions of some figures. One with a link stays, because plain text would lose that.</summary>
+    public static string WithoutCaptions(string html, Uri? at, IReadOnlyCollection<HtmlFigure> figures)
+    {
+        if (figures.Count == 0)
+        {
+            return html;
+        }
+
+        var body = Parse(html);
+        foreach (var (figure, caption) in Find(body, at).ToArray())
+        {
+            if (figures.Contains(figure) && caption?.QuerySelector("a[href]") is null)
+            {
+                caption?.Remove();
+            }
+        }
+
+        return body.InnerHtml;
+    }
+
+    private static IElement Parse(string html) => new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
+
+    private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> Find(IElement body, Uri? at)
+    {
+        foreach (var image in body.QuerySelectorAll("img"))
+        {
+            HtmlPictures picture = new(at);
+            picture.Add(image);
+            if (picture.Addresses is [var address])
+            {
+                var caption = CaptionOf(image, at);
+                var alt = picture.Descriptions is [var description] ? description.Plain : null;
+                yield return (new(address, alt, caption is null ? null : TextOf(caption)), caption);
+            }
+        }
+    }
+
+    /// <summary>The caption of a whole gallery belongs to none of its pictures.</summary>
+    private static IElement? CaptionOf(IElement image, Uri? at)
+    {
+        var frame = image.Closest(Frames);
+        var caption = frame?.Children.FirstOrDefault(it => it.Matches(Captions));
+        var pictures = frame?.QuerySelectorAll("img").Where(it => caption?.Contains(it) != true);
+        return pictures?.DistinctBy(it => PictureAddress.Of(it, at)).Count() == 1 ? caption : null;
+    }
+
+    private static string? TextOf(IElement caption)
+    {
+        MarkdownText text = new(at: null);
+        text.Write(caption);
+        var plain = string.Join(' ', text.Blocks.Select(it => it.Plain)).ReplaceLineEndings(" ").Trim();
+        return plain.Length > 0 ? plain : null;
+    }
+}

@@ -1,0 +1,74 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>Changes that concern more than the record that staff have in mind.</summary>
+[Collection("desk")]
+public class LeavingNothingOutdated(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Theory, InlineData("senteret"), InlineData("apningstider")]
+    public async Task saves_the_number_and_the_hours_with_one_button(string page)
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/{page}");
+        foreach (var (number, opens) in new[] { ("62 00 00 01", "09:00"), ("62 00 00 02", "10:00") })
+        {
+            await kari.Press("Lagre", ("telefon", number), ("om", $"Fra {opens}"), ("fra-alle", opens), ("til-alle", "15:00"));
+
+            var hours = await gateway.Public.Get($"/v1/centres/{centre}/hours");
+            Assert.Contains("Lagret.", kari.Text, StringComparison.Ordinal);
+            Assert.Contains(opens, hours.Said(), StringComparison.Ordinal);
+            Assert.Equal(number, hours.Text("telephone"));
+            Assert.Equal($"Fra {opens}", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));
+        }
+    }
+
+    [Fact]
+    public async Task points_out_a_translation_that_was_not_changed_with_its_original()
+    {
+        using var kari = await Visitor.For(gateway, await gateway.Centre());
+        await kari.Follow("Skriv en sak");
+        await kari.Press("nynorsk", ("tittel-nb", "Fest"), ("tekst-nb", "Fredag."));
+        await kari.Press("Publiser", ("tittel-nn", "Fest"), ("tekst-nn", "Fredag, ikkje før."));
+
+        await kari.Press("Lagre endringen", ("tekst-nb", "Torsdag."));
+        Assert.Contains("men ikke teksten på nynorsk", kari.Text, StringComparison.Ordinal);
+        await kari.Press("Lagre endringen", ("tekst-nn", "Torsdag, ikkje før."));
+        Assert.DoesNotContain("men ikke teksten", kari.Text, StringComparison.Ordinal);
+    }
+
+    [Theory, OnDatabases]
+    public Task renames_a_centre_in_announcements_whose_text_nobody_edited(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    {
+        var owner = await on.Centre();
+        var tagged = await Announce(new { tags = new[] { owner } });
+        var edited = await Announce(new { texts = new[] { new { language = "nb", title = "Fagdag", body = "Egne ord." } } });
+
+        (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, anyVersion)).IsStatus(200);
+        Assert.True(await on.Services.GetRequiredService<IGrainFactory>().Teller($"renaming/o:{owner}").Tell(default));
+
+        Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
+        Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
+
+        async Task<string> Announce(object change)
+        {
+            var activity = await on.Operator.Post("/v1/activities", new
+            {
+                owner, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar",
+                starts = "2099-09-15T09:00", ends = "2099-09-15T15:00", pools = new { physical = new { } },
+            });
+            var id = activity.IsStatus(201).Text("id");
+            (await on.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+            var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
+            await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
+            (await on.Operator.Patch(path, change, anyVersion)).IsStatus(200);
+            return path;
+        }
+    });
+}

@@ -1,0 +1,82 @@
+using NetworkBackend.Outcomes;
+using NetworkBackend.Pictures;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Centres;
+
+/// <summary>One form for a centre's profile and its week, which two grains store.</summary>
+internal sealed class CentreForm : Form
+{
+    /// <summary>The hidden field of this form. Those of earlier releases have only the profile, or only the week.</summary>
+    public const string IsWhole = "hele-siden";
+
+    public static CentreForm Of(DeskRequest request, Form profile, Form week, bool isAboutHours)
+    {
+        var words = request.At.Words;
+        var ofWeek = week.Fields.ExceptBy(profile.Fields.Select(it => it.Name), it => it.Name).ToArray();
+        var hasNewWeek = !request.Text(FormMerge.Base).EndsWith(FormMerge.BaseOf(ofWeek), StringComparison.Ordinal);
+        CentreForm form = new()
+        {
+            Version = isAboutHours ? week.Version : profile.Version,
+            Stream = hasNewWeek ? week.Stream : profile.Stream,
+            History = profile.History,
+            IsPublic = true,
+        };
+        form.Fields.AddRange(profile.Fields.Select(it => isAboutHours ? it with { Fold = it.Fold ?? words.AboutCentre } : it));
+        form.Fields.AddRange(ofWeek.Select(it => it with { Fold = it.Fold ?? words.ChangeOpeningHours }));
+        return form;
+    }
+
+    /// <summary>
+    /// Saves the profile, then the week. If the second step fails, the form stays open, and sending it again changes
+    /// nothing twice. A new number moves the version of the hours, so <see cref="FormEditor"/> then makes a second attempt.
+    /// </summary>
+    public static async Task<Outcome<DeskResponse>> Write(Edit edit, CentreModel model, CancellationToken cancellation)
+    {
+        var request = edit.Request;
+        var today = request.At.Site.Today;
+        var hasProfile = model.Form != model.Week;
+        var hasWeek = model.Form != model.Profile;
+        var stored = model.Hours.Hours;
+        if ((hasWeek ? model.Hours.Week(request, today) : stored.Week) is not { } week)
+        {
+            return DeskWords.Unreadable(request.At.Words.NoSuchTime);
+        }
+
+        var hours = (hasWeek ? model.Week.Bind(request) : stored) with { Week = week };
+        var isChanged = stored != hours with { Telephone = stored.Telephone, Address = stored.Address };
+        var refusal = hasProfile ? await WriteProfile(edit, model, cancellation) : null;
+
+        // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
+        if (refusal is null && (isChanged || model.IsAboutHours))
+        {
+            hours = hasProfile ? hours with { Telephone = null, Address = null } : hours;
+            var command = request.Command(":hours", Expected(edit, model.Week));
+            refusal = (await request.At.Grains.Hours(model.Centre.Id).Put(command, hours with { Checked = today }, cancellation)).Refusal;
+        }
+
+        // The next page then shows the new address on activities, and whom to ring about it.
+        await request.At.Grains.HouseWatch.CatchUp(cancellation);
+        return refusal is null ? DeskResponse.To(request.Path, "lagret") : refusal;
+    }
+
+    private static async Task<Refusal?> WriteProfile(Edit edit, CentreModel model, CancellationToken cancellation)
+    {
+        var request = edit.Request;
+        if (model.Profile["epost"].IsChangedIn(request) && request.HasImpossibleEmail("epost"))
+        {
+            return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
+        }
+
+        var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
+        var command = request.Command(expected: Expected(edit, model.Profile));
+        var centre = request.At.Grains.Centre(model.Centre.Id);
+        return (await centre.Edit(command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation)).Refusal;
+    }
+
+    /// <summary>A conflict in either part refuses both.</summary>
+    private static long Expected(Edit edit, Form part) => edit.Request.At.Conflicts.IsEmpty ? part.Version : edit.Expected;
+}

@@ -1,0 +1,139 @@
+// The pictures of an update. Each is uploaded by itself when it is chosen, so one that fails costs nothing else.
+
+/** Stands for the id of a picture in the template of a row. */
+const newPicture = 'pic-new';
+
+/**
+ * @param {ParentNode} parent
+ * @param {string} selector
+ */
+const inputIn = (parent, selector) => /** @type {HTMLInputElement} */ (parent.querySelector(selector));
+
+/**
+ * Uploads a picture. Returns its id, or a message that names the file.
+ * @param {File} file
+ * @param {DOMStringMap} settings
+ * @returns {Promise<{ id?: string, error?: string }>}
+ */
+async function uploadPicture(file, { upload = '', unreadable, failed }) {
+  const picture = await readPicture(file);
+  if (!picture) return { error: `${file.name}: ${unreadable}` };
+  const body = new FormData();
+  body.set('nr', newNumber());
+  body.set('bilde', await smaller(file, picture));
+  URL.revokeObjectURL(picture.src);
+  const answer = await fetch(upload, { method: 'POST', body, signal: AbortSignal.timeout(120_000) }).catch(() => null);
+  const text = await answer?.text().catch(() => '');
+  if (answer?.ok && text?.startsWith('pic-')) return { id: text };
+  return { error: (answer?.status === 422 && text) || `${file.name}: ${failed}` };
+}
+
+/**
+ * Requires a description of a picture that has no caption, is no decoration, and is not removed.
+ * @param {Element} row
+ */
+function requireDescription(row) {
+  inputIn(row, '[name^=alt]').required = !row.querySelector(':checked') && !inputIn(row, '[name^=bildetekst]').value.trim();
+}
+
+/** @param {HTMLElement} gallery */
+function editGallery(gallery) {
+  const form = /** @type {HTMLFormElement} */ (gallery.closest('form'));
+  const list = /** @type {HTMLElement} */ (gallery.querySelector('ol'));
+  const status = /** @type {HTMLElement} */ (gallery.querySelector('[role=status]'));
+  const rows = () => [...list.children];
+  let uploads = Promise.resolve();
+  /** @type {string[]} */
+  const unsent = [];
+
+  const storeOrder = () => {
+    inputIn(gallery, '[name=bilder]').value = rows().map((it) => it.getAttribute('data-picture')).join(' ');
+    list.dispatchEvent(new Event('input', { bubbles: true }));
+  };
+
+  /** @param {string} id */
+  const addRow = (id) => {
+    list.insertAdjacentHTML('beforeend', gallery.querySelector('template')?.innerHTML.replaceAll(newPicture, id) ?? '');
+    const row = /** @type {Element} */ (list.lastElementChild);
+    row.querySelector('img')?.setAttribute('src', `${gallery.dataset.upload}/${id}-480.jpg`);
+    // Only the inputs that this field names are kept as unsaved text.
+    const origin = inputIn(form, '[name=opphav]');
+    for (const field of origin?.value.split('|') ?? []) {
+      if (field.includes(newPicture)) origin.value += `|${field.replace(newPicture, id)}`;
+    }
+    return row;
+  };
+
+  /**
+   * @param {File} file
+   * @param {Element | null} replaced The row whose place it takes.
+   * @param {Element | null} focused What had the focus when the file was chosen.
+   */
+  const add = async (file, replaced, focused) => {
+    const { sending, most, tooMany } = gallery.dataset;
+    status.textContent = `${sending} ${unsent.join(', ')} …`;
+    const count = list.querySelectorAll('[name^=uten-]:not(:checked)').length;
+    const isFull = !replaced && count >= Number(most);
+    const { id, error } = isFull ? { id: '', error: `${file.name}: ${tooMany}` } : await uploadPicture(file, gallery.dataset);
+    if (!id) {
+      status.before(Object.assign(newTrouble(), { textContent: error }));
+      return;
+    }
+    const row = addRow(id);
+    if (replaced) {
+      replaced.before(row);
+      inputIn(replaced, '[name^=uten-]').checked = true;
+    }
+    storeOrder();
+    if (document.activeElement === focused) inputIn(row, '[name^=alt]').focus();
+  };
+
+  gallery.addEventListener('change', (event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    if (!input.files) return;
+    const focused = document.activeElement;
+    for (const message of gallery.querySelectorAll('.trouble')) message.remove();
+    for (const file of input.files) {
+      unsent.push(file.name);
+      uploads = uploads.then(() => add(file, input.closest('li'), focused)).catch(reportError).then(() => {
+        unsent.shift();
+        status.textContent = '';
+      });
+    }
+    input.value = '';
+  });
+
+  // Pictures that are on their way would be lost, and they need a description first.
+  form.addEventListener('submit', (event) => {
+    if (unsent.length === 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+    status.scrollIntoView({ block: 'center' });
+  });
+
+  list.addEventListener('input', () => rows().forEach(requireDescription));
+
+  list.addEventListener('click', (event) => {
+    const button = /** @type {Element} */ (event.target).closest('button');
+    const row = button?.closest('li');
+    if (!button || !row) return;
+    event.preventDefault();
+    const place = Math.max(0, rows().indexOf(row) + parseInt(button.value, 10));
+    row.remove();
+    list.insertBefore(row, rows()[place] ?? null);
+    storeOrder();
+    [button, ...row.querySelectorAll('button')].find((it) => it.offsetParent)?.focus();
+  });
+
+  // Enter leads to the same input of the next picture.
+  list.addEventListener('keydown', (event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    if (event.key !== 'Enter' || input.type !== 'text') return;
+    event.preventDefault();
+    const next = input.closest('li')?.nextElementSibling;
+    if (next) inputIn(next, `[name^=${input.name.split('-')[0]}]`).focus();
+    else input.blur();
+  });
+}
+
+document.querySelectorAll('[data-upload]').forEach((it) => editGallery(/** @type {HTMLElement} */ (it)));

@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using NetworkBackend.Centres;
+using NetworkBackend.Feeds;
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Layout;
+using NetworkBackend.Web.Updates;
+
+namespace NetworkBackend.Web.Front;
+
+/// <summary>A regional centre on the front page.</summary>
+/// <param name="Centre">The centre.</param>
+/// <param name="Newest">Its newest item that the page does not show above; null if it has none.</param>
+public sealed record RegionalNews(CentreView Centre, FeedEntry? Newest);
+
+/// <summary>The news on the front page, each item once.</summary>
+/// <param name="Stories">The joint items, and other news if there is room. The first one is shown large; the rest are ordered by date.</param>
+/// <param name="Regional">The regional centres, whether or not they take visits.</param>
+internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> Regional)
+{
+    private const int MostStories = 6;
+    private const int MostJoint = 4;
+
+    /// <summary>The network has five. The page links to all centres, and stays small however many there are.</summary>
+    private const int MostCentres = 12;
+
+    /// <summary>How many entries of a feed are read. Many of them can be announcements of activities.</summary>
+    private const int LookedThrough = 20;
+
+    /// <summary>How much older than the newest the large story can be.</summary>
+    private static readonly TimeSpan stillNew = TimeSpan.FromDays(45);
+
+    /// <param name="grains">The grains.</param>
+    /// <param name="at">The context of the page.</param>
+    /// <param name="elsewhere">Updates that other parts of the page stand for.</param>
+    /// <param name="cancellation">Cancels the call.</param>
+    public static async Task<FrontNews> Read(
+        IGrainFactory grains, SiteContext at, IEnumerable<UpdateId> elsewhere, CancellationToken cancellation)
+    {
+        HashSet<UpdateId> shown = [.. elsewhere];
+        var centres = at.Centres.Where(it => it.Profile.Kind == CentreKind.Regional).Take(MostCentres).ToArray();
+        ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. centres.Select(it => FeedId.OfCentre(it.Id))];
+        var newest = await grains.WithoutActivities(await grains.FeedQueries.Newest(feeds, LookedThrough, cancellation), cancellation);
+        var joint = newest.Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMember(id)) > 1).Take(MostJoint).ToArray();
+        shown.UnionWith(joint.Select(it => it.Update));
+
+        List<RegionalNews> regional = [];
+        foreach (var centre in centres)
+        {
+            var entry = newest.FirstOrDefault(it => IsNew(it) && it.Owner == centre.Id)
+                ?? newest.FirstOrDefault(it => IsNew(it) && it.Centres.Contains(centre.Id));
+            regional.Add(new(centre, entry));
+            shown.UnionWith(entry is null ? [] : [entry.Update]);
+        }
+
+        var rest = newest.Where(IsNew).ToArray();
+        var others = rest.DistinctBy(it => it.Owner).Union(rest).Take(MostStories - joint.Length).ToArray();
+        var candidates = joint.Length > 0 ? joint : others;
+        var large = candidates.Where(it => it.Picture is not null && it.Published > candidates[0].Published - stillNew);
+        return new([.. large.Concat(candidates).Take(1).Union(joint.Concat(others).OrderByDescending(it => it.Published))], [.. regional]);
+
+        bool IsNew(FeedEntry entry) => !shown.Contains(entry.Update);
+    }
+}
