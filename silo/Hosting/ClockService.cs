@@ -38,7 +38,7 @@ internal sealed partial class ClockService(
             await Task.WhenAll(
                 grains.Courier.Start(cancellation), grains.Alarm.Start(cancellation), grains.Poller.Start(cancellation),
                 grains.Mailer.Start(cancellation), grains.HearingWatch.Start(cancellation), grains.Hub.Start(cancellation),
-                grains.Dispatcher.Start(cancellation));
+                grains.Dispatcher.Start(cancellation), grains.HouseWatch.Start(cancellation));
         }
 
         last = now;

@@ -37,6 +37,7 @@ internal sealed partial class RepeatedRemovals(
             }
         }
 
+        await grains.HouseWatch.CatchUp(cancellation);
         await mail.DropRepeated(lost.Until, cancellation);
         var tasks = Statement.Of($"""
             INSERT INTO restore_task (organisation, type, stream, detail) SELECT id, {RestoreTaskTypes.Check}, '', '' FROM organisation

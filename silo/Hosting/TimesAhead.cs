@@ -20,6 +20,7 @@ internal static class TimesAhead
             Statement.Of($"UPDATE mail SET next = {now} WHERE next > {latestNext} OR (attempts = 0 AND next > {latestLast})"),
             Statement.Of($"DELETE FROM mail_position WHERE name = 'reminders' AND seq > {today}"),
             Statement.Of($"UPDATE attention SET mailed = NULL WHERE mailed > {latestLast}"),
+            Statement.Of($"UPDATE registrant SET link_resent = NULL WHERE link_resent > {latestLast}"),
             Statement.Of($"UPDATE source_poll SET next = {now} WHERE next > {latestNext}"),
             Statement.Of($"UPDATE webhook_delivery SET next = {now} WHERE next > {latestNext}"),
             Statement.Of($"DELETE FROM webhook_health WHERE rests > {latestNext} OR failing > {latestLast}"),

@@ -5,11 +5,13 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>Abandoned responses, and signatures that were taken back.</summary>
+/// <summary>Abandoned responses, parties that left or gave up the lead, and signatures that were taken back.</summary>
 internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEvent>
 {
     private const string Abandoned = "abandoned";
     private const string SignatureWithdrawn = "signature-withdrawn";
+    private const string PartyGone = "party-left";
+    private const string LeadHandedOver = "lead-handed-over";
 
     public IEnumerable<Removal> In(Transition<Consultation, ConsultationEvent> change)
     {
@@ -19,6 +21,10 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             // Without a reason, only a deadline has abandoned it.
             .. change.Events.Where(it => it is ResponseAbandoned { ReasonHash: not null }).Select(_ => new Removal(Abandoned)),
             .. change.Events.OfType<ResponseReopened>().Select(_ => new Removal(Abandoned) { IsReversed = true }),
+            .. change.Events.OfType<LeadChanged>()
+                .SelectMany(it => Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])),
+            .. change.Events.OfType<PartyLeft>().Select(it => new Removal(PartyGone, it.Party.Value)),
+            .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
             .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
         ];
     }
@@ -29,6 +35,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         return removal.Kind switch
         {
             Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
+            LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
+            PartyGone => response.LeaveAgain(new(removal.Subject)),
             SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
                 response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),
             _ => Decision.AlreadySo,

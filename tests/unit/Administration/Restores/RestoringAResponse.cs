@@ -20,6 +20,13 @@ public class RestoringAResponse
     public void abandons_it_again() =>
         Assert.Equal(ResponseState.Abandoned, Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State);
 
+    [Fact]
+    public void keeps_out_a_party_that_left() =>
+        Assert.DoesNotContain(Varres, Restored(backup.Response.Leave(Leader(Varres), Varres)).Centres);
+
+    [Fact]
+    public void hands_the_lead_over_again() => Assert.Equal(Varres, Restored(backup.Response.HandOver(Leader(Kbt), Varres)).Lead);
+
     private static JointResponse Restored(Decision<ConsultationEvent> lost)
     {
         ResponseRemovals removals = new();
