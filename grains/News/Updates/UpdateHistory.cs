@@ -43,11 +43,18 @@ internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, Updat
     public async Task<UpdateRevision?> Revision(Caller by, int number, CancellationToken cancellation)
     {
         var found = (await RevisionsAfter(number - 1, cancellation)).FirstOrDefault();
-        return found is { Event: { } recorded, State: var state } && state.Revision == number && recorded.Author() is var writer
-            ? new UpdateRevision(
-                number, writer.At, state.Concerns(by) ? writer.Person : null, writer.Organisation,
-                await ReadableTexts().Content(journal.Stream, state.Said, cancellation), RedactedOf(state.Said))
-            : null;
+        if (found is not { Event: { } recorded, State: var state } || state.Revision != number)
+        {
+            return null;
+        }
+
+        var writer = recorded.Author();
+        var redacted = RedactedOf(state.Said);
+        var content = await ReadableTexts().Content(journal.Stream, state.Said, cancellation);
+
+        // Tags stay in the event log, and can have the very name that was erased.
+        var shown = redacted.IsEmpty ? content : content with { Tags = [] };
+        return new UpdateRevision(number, writer.At, state.Concerns(by) ? writer.Person : null, writer.Organisation, shown, redacted);
     }
 
     /// <summary>

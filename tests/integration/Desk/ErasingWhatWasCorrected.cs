@@ -43,6 +43,21 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task shows_no_tags_of_an_erased_version()
+    {
+        var (writer, update) = await Published();
+        using (writer)
+        {
+            await writer.Press("Lagre endringen", ("nye-emneord", "navngitt"));
+            Assert.Contains("navngitt", await Earlier(update, 2), StringComparison.Ordinal);
+
+            await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."), ("slett-gammelt", "on"));
+
+            Assert.DoesNotContain("navngitt", await Earlier(update, 2), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task erases_one_earlier_version()
     {
         var (writer, update) = await Published();

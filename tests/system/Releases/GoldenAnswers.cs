@@ -61,7 +61,7 @@ internal static partial class GoldenAnswers
             using var client = Client(server, key, audience);
             foreach (var (address, golden) in JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!.AsObject())
             {
-                differences.AddRange(Differences.Of($"{audience}: {address}", golden, await Ask(client, address), changing));
+                differences.AddRange(Differences.Of($"{audience}: {address}", WithoutErasedTags(golden), await Ask(client, address), changing));
             }
         }
 
@@ -72,6 +72,17 @@ internal static partial class GoldenAnswers
     /// <summary>Releases before 0.4.0 had updates in the joint feed that only one centre published. The first start takes them out.</summary>
     [GeneratedRegex(@"^\w+: (/v1/feeds/joint|/v1/wall(\?lang=nn)?\.body\.joint|/v1/feeds\?limit=100\.body\.items\[1[45]\]\.(version|entries) )")]
     private static partial Regex OfTheJointFeed();
+
+    /// <summary>Releases before 0.6.0 showed the tags of a revision whose text was erased.</summary>
+    private static JsonNode? WithoutErasedTags(JsonNode? answer)
+    {
+        if (answer?["body"] is JsonObject body && body["redacted"] is JsonArray { Count: > 0 } && body["tags"] is JsonArray tags)
+        {
+            tags.Clear();
+        }
+
+        return answer;
+    }
 
     private static HttpClient Client(Server server, string key, string audience)
     {
