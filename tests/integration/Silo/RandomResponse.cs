@@ -18,7 +18,10 @@ internal sealed class RandomResponse(IGrainFactory grains, int seed)
 
     public async Task Go(int steps)
     {
-        ConsultationProfile profile = new("NOU", "Departementet", null, [new("Notat", "https://example.org")], ["Hva mener dere?"]);
+        ConsultationProfile profile = new("NOU", "Departementet", null, [new("Notat", "https://example.org")], ["Hva mener dere?"])
+        {
+            Topics = ["hope"],
+        };
         Assert.True(
             (await There.Discover(By(centres[0]), new(centres[0], profile, new(TestClock.Now.AddDays(100), null), PlanRule.Usual),
                 none)).Succeeded);

@@ -23,6 +23,7 @@ internal sealed class Samples
             var it when it == typeof(int) => number,
             var it when it == typeof(long) => number + (1L << 40),
             var it when it == typeof(double) => number + 0.25,
+            var it when it == typeof(Guid) => new Guid(number, 0, 0, new byte[8]),
             var it when it == typeof(DateTimeOffset) => noon.AddMinutes(number),
             var it when it == typeof(DateTime) => noon.DateTime.AddMinutes(number),
             var it when it == typeof(TimeSpan) => TimeSpan.FromMinutes(number),
