@@ -35,6 +35,7 @@ internal static class ApiReference
             ["tag"] = "\"høring\"",
             ["topic"] = "\"hope\"",
             ["network"] = "\"knutepunkt\"",
+            ["member"] = "\"eksempel-kommune\"",
             ["centre"] = "\"kbt,varres\"",
             ["reference"] = "\"23/1234\"",
             ["url"] = "\"https://www.regjeringen.no/no/dokumenter/horing/id3012345/\"",

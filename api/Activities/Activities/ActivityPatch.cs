@@ -84,7 +84,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? Organisers { get; init; }
 
-    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>.</summary>
+    /// <summary>Member organisations to invite. One that accepts becomes a partner with the role <c>co-organiser</c>. Earlier invitations stay.</summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 

@@ -166,7 +166,7 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
         .. it.Before.Profile is { Kind: var kind } && kind != it.After.Profile.Kind ? NetworkCounts.IsOfKind(it.Id, kind, it.After.Profile.Kind) : [],
         .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
         .. it.Change is MemberRedacted ? ImmutableArray<Statement>.Empty
-            : [PublicChanges.Of(EventJson<MemberEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
+            : [PublicChanges.Of(it.Change is MemberCreated ? "member.created" : "member.changed", Name, it.Id, it.Version, it.At)],
     ];
 
     private static IEnumerable<Statement> Number(AppliedEvent<Member, MemberEvent> it) =>

@@ -175,7 +175,7 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key
             """),
         .. it.Change is NetworkRedacted ? ImmutableArray<Statement>.Empty
-            : [PublicChanges.Of(EventJson<NetworkEvent>.NameOf(it.Change), Name, it.Id, it.Version, it.At)],
+            : [PublicChanges.Of(it.Change is NetworkCreated ? "network.created" : "network.changed", Name, it.Id, it.Version, it.At)],
         .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
         .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
     ];

@@ -39,7 +39,7 @@ public class KeepingToTheLimits(RunningGateway gateway)
         from it in operation.TryGetProperty("parameters", out var all) ? all.EnumerateArray() : default
         where it.TryGetProperty("in", out var place) && place.GetString() == "query"
         let schema = it.GetProperty("schema")
-        where it.GetProperty("name").GetString() is not ("centre" or "network") // lists of ids that have to exist
+        where it.GetProperty("name").GetString() is not ("centre" or "network" or "member") // lists of ids that have to exist
         where schema.TryGetProperty("maximum", out _) || schema.TryGetProperty("maxLength", out _)
         select it;
 

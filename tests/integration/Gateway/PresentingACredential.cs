@@ -72,7 +72,7 @@ public class PresentingACredential(RunningGateway gateway)
 
     [Theory]
     [InlineData("editor", "keys.write", "activities.write, centres.write, consents.write, consultations.write, feeds.pin, ")]
-    [InlineData("leader", "networks.write", "centres.write")]
+    [InlineData("leader", "status.read", "centres.write")]
     [InlineData("reader", "updates.write", "identities.write, keys.rotate, notices.read, ")]
     public async Task is_issued_only_with_scopes_that_its_role_can_use(string role, string scope, string says)
     {

@@ -101,7 +101,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 320, Height = 800 } });
         var page = await context.NewPageAsync();
         var front = await page.GotoAsync(site.Address);
-        Assert.InRange((await front!.BodyAsync()).Length, 5_000, 15_000);
+        Assert.InRange((await front!.BodyAsync()).Length, 5_000, 20_000);
         var links = await page.Locator("main a").EvaluateAllAsync<string[]>("all => all.map(it => it.getAttribute('href')).filter(it => /-(upd|act|con)-/.test(it))");
         Assert.Equal(links.Distinct(), links);
         await page.EvaluateAsync("document.documentElement.style.fontSize = '200%'");

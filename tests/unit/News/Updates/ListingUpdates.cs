@@ -15,7 +15,7 @@ public class ListingUpdates
     public void shows_the_public_what_is_published(string caller)
     {
         var query = Query(As(caller)).Statement;
-        Assert.Matches(@"WHERE u.state = 'published' AND u.audience = 'public' AND \(NOT EXISTS", query.Sql);
+        Assert.Matches(@"WHERE u.state = 'published' AND u.audience = 'public' AND \(\(SELECT 1 FROM member_row ", query.Sql);
     }
 
     [Fact]
