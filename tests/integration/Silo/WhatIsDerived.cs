@@ -2,6 +2,7 @@ using System.Text.Json;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
@@ -111,7 +112,12 @@ public sealed class WhatIsDerived
 
     private static async Task MirrorAndRenameARegion(IGrainFactory grains)
     {
-        UpdateDraft draft = new(new("kbt"), new([new("nb", "Speilet", "Tekst.")], [], [], []), Invite: [], Publish: true);
+        PictureId picture = new("pic-mirrored");
+        var stored = await grains.Picture(picture).Store(new(Caller.System, "picture", ""), new("kbt"), new("Et bål"), [new(1, 1, [0])], default);
+        Assert.True(stored.Succeeded);
+
+        UpdateContent content = new([new("nb", "Speilet", "Tekst.")], [], [], []);
+        UpdateDraft draft = new(new("kbt"), content.WithPictures([new(picture, "Fra turen")]), Invite: [], Publish: true);
         ExternalPost post = new("17", draft, UpdateChangeKind.Correction, ErasesEarlier: false);
         Assert.True((await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default)).Succeeded);
 

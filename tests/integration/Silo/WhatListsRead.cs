@@ -132,6 +132,7 @@ public sealed class WhatListsRead
         (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
         (typeof(ISyndicationQueries), "names", it => it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), Limit, none)),
         (typeof(ISyndicationQueries), "names, after the centres", it => it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), Limit, none)),
+        (typeof(IExternalUpdateQueries), "of an owner", it => it.ExternalUpdateQueries.List(leader, org, null, Limit, none)),
         (typeof(IKeyQueries), "all", it => it.KeyQueries.List(Caller.System, "k0500", Limit, none)),
         (typeof(IKeyQueries), "an organisation's", it => it.KeyQueries.List(reader with { Role = Role.Leader }, null, Limit, none)),
         (typeof(IMemberQueries), "all", it => it.MemberQueries.List(null, "o0500", Limit, none)),

@@ -11,7 +11,7 @@ internal static class Described
     public static JsonNode? Of(object? value) => value switch
     {
         null => null,
-        string or bool or Enum or byte or int or long => value.ToString(),
+        string or bool or Enum or byte or int or long or Guid => value.ToString(),
         double it => it.ToString(CultureInfo.InvariantCulture),
         TimeSpan it => it.ToString("c", CultureInfo.InvariantCulture),
         IFormattable it when it.GetType().Namespace == "System" => it.ToString("O", CultureInfo.InvariantCulture),
