@@ -19,7 +19,7 @@ start_tests() {
   [ -n "$only" ] || options+=(--blame-hang --blame-hang-timeout "$hangs_after" --blame-hang-dump-type none)
   (
     began=$SECONDS
-    NETWORK_TEST_PROGRESS="$results/progress" TMPDIR=$temporary \
+    TEST_PROGRESS_FILE="$results/progress" TMPDIR=$temporary \
       dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
       --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' -- "$@" >"$results/log" 2>&1
     echo "$? $((SECONDS - began))" >"$results/end"
