@@ -124,7 +124,7 @@ export interface Update {
     comment?: string;
   }[];
   members?: Update["centres"];
-  pictures?: { id: string; caption?: string; credit?: string }[];
+  pictures?: { id: string; caption?: string | null; credit?: string | null }[];
   byline?: string;
   originalUrl?: string;
   originalDate?: string;
@@ -150,7 +150,7 @@ type UpdateFields = {
   inviteCentres?: string[];
   inviteMembers?: string[];
   /** Up to 30. The first is the main picture. */
-  pictures?: { id: string; caption?: string; credit?: string }[];
+  pictures?: { id: string; caption?: string | null; credit?: string | null }[];
   byline?: string;
   /** Where it was first published. */
   originalUrl?: string;
