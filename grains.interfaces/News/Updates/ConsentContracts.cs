@@ -1,0 +1,70 @@
+using System.Text.Json.Serialization;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Members;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>A centre's consent to co-publish an update.</summary>
+public enum ConsentState
+{
+    /// <summary>Owns the update.</summary>
+    Owner,
+
+    /// <summary>Invited; has not responded.</summary>
+    Invited,
+
+    /// <summary>Co-publishes it: the update shows the centre's name and appears in its feed.</summary>
+    Accepted,
+
+    /// <summary>Declined.</summary>
+    Declined,
+
+    /// <summary>Withdrew its consent after accepting.</summary>
+    Withdrawn,
+}
+
+/// <summary>A centre's answer to an invitation.</summary>
+public enum ConsentAnswer
+{
+    /// <summary>Co-publish; possible also after declining or withdrawing.</summary>
+    Accept,
+
+    /// <summary>Decline.</summary>
+    Decline,
+
+    /// <summary>Withdraw consent after accepting.</summary>
+    Withdraw,
+}
+
+/// <summary>A centre and its consent.</summary>
+/// <param name="Id">The centre.</param>
+/// <param name="Consent">Its consent.</param>
+/// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
+/// <param name="Comment">What it wrote with its answer. Only for the owner and the centre itself; null in lists.</param>
+[GenerateSerializer, Immutable, Alias("centre-consent")]
+public sealed partial record CentreConsent(OrganisationId Id, ConsentState Consent, bool IsAskedAgain = false, string? Comment = null)
+{
+    /// <summary>True for a member organisation, false for a centre.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsMember { get; init; }
+}
+
+/// <summary>An invited centre's answer.</summary>
+/// <param name="Centre">The centre.</param>
+/// <param name="Answer">Its answer.</param>
+/// <param name="Comment">Words for the owner; null for none. They replace earlier ones.</param>
+/// <param name="Version">The version of the update that it answers to; null for the current one.</param>
+[GenerateSerializer, Immutable, Alias("invitation-answer")]
+public sealed partial record InvitationAnswer(
+    OrganisationId Centre,
+    ConsentAnswer Answer,
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Comment = null,
+    long? Version = null);
+
+/// <summary>A co-publisher whose consent is for an earlier revision.</summary>
+/// <param name="Centre">The centre.</param>
+/// <param name="Revision">The last revision that it accepted.</param>
+/// <param name="Writing">The number of the text that it accepted. A draft has several before its first revision is published.</param>
+/// <param name="IsRead">True if the centre has seen what was changed since.</param>
+[GenerateSerializer, Immutable, Alias("outdated-consent")]
+public sealed partial record OutdatedConsent(OrganisationId Centre, int Revision, int Writing = 0, bool IsRead = false);

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Pictures;
+using NetworkBackend.Sources;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The origin of an imported update.</summary>
+/// <param name="Source">The source.</param>
+/// <param name="Link">Its original URL; null in lists, or if it has none.</param>
+[GenerateSerializer, Immutable, Alias("update-import")]
+public sealed partial record UpdateImport(SourceId Source, string? Link);
+
+/// <summary>The current content of an item in an external source.</summary>
+/// <param name="Owner">The centre that the source belongs to.</param>
+/// <param name="Source">The source.</param>
+/// <param name="Text">The text.</param>
+/// <param name="Link">Its original URL.</param>
+/// <param name="Published">When it was published there; null if the source's date is not reliable.</param>
+/// <param name="IsHeld">True if the centre's staff must approve it before publication.</param>
+/// <param name="InPlaceOf">The stopped source that provided it until now; null if there is none.</param>
+/// <param name="Picture">The lead picture of a new update. Later the centre's own choice is kept.</param>
+[GenerateSerializer, Immutable, Alias("imported-news")]
+public sealed partial record ImportedNews(
+    OrganisationId Owner, SourceId Source, UpdateText Text, string? Link, DateTimeOffset? Published, bool IsHeld, SourceId? InPlaceOf = null,
+    PictureId? Picture = null)
+{
+    /// <summary>The sound and films of a new update. Later the centre's own choice is kept.</summary>
+    [Id(0)]
+    public ImmutableArray<MediaLink> Media { get; init; } = [];
+}
