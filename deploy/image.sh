@@ -35,7 +35,7 @@ if [ -n "$archive" ]; then
   trap 'rm -rf "$part"' EXIT
 fi
 
-if ! log=$(dotnet publish "$root/api/api.csproj" -c Release -r linux-x64 --self-contained false -p:PublishReadyToRun=true -t:PublishContainer \
+if ! log=$(dotnet publish "$root/api/api.csproj" -c Release -r linux-x64 --self-contained false -p:PublishReadyToRun=true -p:WithNotices=true -t:PublishContainer \
   ${base:+"-p:ContainerBaseImage=$base"} ${archive:+"-p:ContainerArchiveOutputPath=$part/image.tar"} -nodeReuse:false -v quiet --nologo 2>&1); then
   # Without the stack trace of a registry that cannot be reached.
   printf '%s\n' "$log" | grep 'error' | grep -Ev 'error [A-Z0-9]+: ( |-|The "CreateNewImage")' | sed 's/.*error [A-Z0-9]*: //; s/ \[[^]]*\]$//' | sort -u >&2

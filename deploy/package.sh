@@ -129,7 +129,7 @@ exec dotnet "$(dirname "$(readlink -f "$0")")/NetworkBackend.Api.dll" "$@"
 START
 chmod 755 "$work/$name/network-backend"
 tar -C "$work" --owner=0 --group=0 --sort=name -czf "$work/$name.tar.gz" "$name"
-sdk pack "$root/api/api.csproj" -p:IsTool=true -o "$work/tool"
+sdk pack "$root/api/api.csproj" -p:IsTool=true -p:WithNotices=true -o "$work/tool"
 
 # Each file appears completely or not at all.
 mv -f "$work/$name.tar.gz" "$to/"
