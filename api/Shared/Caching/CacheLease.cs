@@ -18,7 +18,7 @@ internal sealed partial class CacheLease(
 
     /// <summary>The responses that may be served now; null without a lease.</summary>
     public ResponseStore? Store =>
-        grant is { } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held.Store : null;
+        grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held.Store : null;
 
     /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
     public async Task Hold(IPublicVersionGrain grain, CancellationToken stopping)
@@ -62,8 +62,9 @@ internal sealed partial class CacheLease(
         }
         catch (Exception failure)
         {
-            grant = null;
-            if (held is not null && !stopping.IsCancellationRequested)
+            // The responses are kept: if the version is still the same afterwards, they may be all there is in an outage.
+            grant = held is null ? null : held with { IsLost = true };
+            if (held is { IsLost: false } && !stopping.IsCancellationRequested)
             {
                 Lost(failure.GetType().Name);
             }
@@ -81,5 +82,6 @@ internal sealed partial class CacheLease(
     /// <param name="Version">The version.</param>
     /// <param name="Asked">When the call was sent, as a timestamp. The grain counts from its arrival, which is later.</param>
     /// <param name="Store">The responses of that version.</param>
-    private sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store);
+    /// <param name="IsLost">True after a failed call, until the next answer.</param>
+    private sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store, bool IsLost = false);
 }

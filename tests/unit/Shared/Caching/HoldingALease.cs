@@ -54,6 +54,19 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
+    public async Task serves_its_responses_again_when_nothing_changed_during_a_failure()
+    {
+        await grain.Answer(first);
+        await Get(old);
+
+        await grain.Fail();
+        Assert.Equal(fresh, await Get(fresh));
+
+        await grain.Answer(first);
+        Assert.Equal(old, await Get(fresh));
+    }
+
+    [Fact]
     public async Task shares_a_slow_rendering_only_with_readers_from_before_a_write()
     {
         await grain.Answer(first);
@@ -102,6 +115,12 @@ public sealed class HoldingALease : IDisposable
             await calls.Reader.WaitToReadAsync();
         }
 
+        public async Task Fail()
+        {
+            (await calls.Reader.ReadAsync()).SetException(new TimeoutException());
+            await calls.Reader.WaitToReadAsync();
+        }
+
         public Task Announce(long position, CancellationToken cancellation) => throw new NotSupportedException();
 
         public Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
@@ -118,7 +137,7 @@ public sealed class HoldingALease : IDisposable
         }
     }
 
-    /// <summary>Its timers never fire.</summary>
+    /// <summary>Pauses end as usual, but a call never reaches its time limit.</summary>
     private sealed class StoppedClock : TimeProvider
     {
         public TimeSpan Elapsed { get; set; }
@@ -130,6 +149,6 @@ public sealed class HoldingALease : IDisposable
         public override DateTimeOffset GetUtcNow() => TestClock.OrdinaryDay;
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+            base.CreateTimer(callback, state, dueTime < IPublicVersionGrain.Lease ? dueTime : Timeout.InfiniteTimeSpan, period);
     }
 }
