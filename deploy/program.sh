@@ -19,8 +19,9 @@ sources() {
 }
 
 # Runtime settings for compilers, analyzers and servers that run for seconds: profile-guided optimisation does not pay off, and
-# neither does garbage collection in the background or more often than every 64 MB.
-short_lived=(DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 DOTNET_gcConcurrent=0)
+# neither does garbage collection in the background or more often than every 64 MB. Much of their time goes into the
+# just-in-time compiler, which is faster when it need not map each page of code twice.
+short_lived=(DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0)
 
 # Reads the SDK's output, and prints a line for each project that it has built.
 show_built_projects() {

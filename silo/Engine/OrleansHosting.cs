@@ -21,6 +21,10 @@ namespace NetworkBackend.Silo.Engine;
 internal static class OrleansHosting
 {
     private const string Service = "network";
+
+    /// <summary>Orleans reserves room for a million at the start: 9 MB that every full garbage collection reads.</summary>
+    private const int CachedGrainAddresses = 50_000;
+
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
@@ -64,6 +68,7 @@ internal static class OrleansHosting
                 (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
             silo.AddActivityPropagation();
             silo.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = ResponseTimeout);
+            silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrainAddresses);
         });
     }
 
