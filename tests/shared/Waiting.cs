@@ -11,7 +11,7 @@ internal static class Waiting
     public static async Task Until(Func<Task<bool>> holds)
     {
         using CancellationTokenSource patience = new(TimeSpan.FromMinutes(1));
-        while (!await holds())
+        while (!await holds().WaitAsync(patience.Token))
         {
             await Task.Delay(between, patience.Token);
         }

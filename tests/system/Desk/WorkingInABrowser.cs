@@ -47,20 +47,24 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         var address = site.Address.Replace("127.0.0.1", "localhost", StringComparison.Ordinal); // passkeys belong to names, not to numbers
         await page.GotoAsync($"{address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
         await Press(page, "Logg inn");
-        await Press(page, "Lag passnøkkel");
-        await page.GetByText("Passnøkkelen er lagret").WaitForAsync();
+        await PressAndWaitFor(page, "Lag passnøkkel", "Passnøkkelen er lagret");
         await page.GotoAsync($"{address}/desk/sagatun/meg");
-        await Press(page, "Lag passnøkkel");
-        await page.GetByText("Du har en passnøkkel her fra før").WaitForAsync();
+        await PressAndWaitFor(page, "Lag passnøkkel", "Du har en passnøkkel her fra før");
         await GiveHandlesOfEarlierReleases(device, authenticator);
-        await Press(page, "Logg ut");
-        await page.GetByText("Du er logget ut").WaitForAsync();
+        await PressAndWaitFor(page, "Logg ut", "Du er logget ut");
 
-        await Press(page, "Logg inn med passnøkkel");
-        await page.GetByText("Du er logget inn").WaitForAsync();
+        await PressAndWaitFor(page, "Logg inn med passnøkkel", "Du er logget inn");
 
         Assert.StartsWith($"{address}/desk/sagatun", page.Url, StringComparison.Ordinal);
         Assert.Equal(200, (await site.Operator.Get("/v1/keys?limit=100")).Status);
+    }
+
+    /// <summary>For buttons whose script navigates at some time after the click, when the page cannot be asked.</summary>
+    private static async Task PressAndWaitFor(IPage page, string button, string text)
+    {
+        await page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        await page.GetByText(text).WaitForAsync();
+        await SiteInABrowser.UntilLoaded(page);
     }
 
     /// <summary>Until 0.4.0, a passkey's user handle named person and organisation.</summary>

@@ -33,10 +33,12 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     internal static async Task Follow(ILocator link)
     {
         await link.ClickAsync();
-
-        // Asks the page. Waiting for its load event can miss it.
-        await Tests.Waiting.Until(async () => await link.Page.EvaluateAsync<string>("document.readyState") == "complete");
+        await UntilLoaded(link.Page);
     }
+
+    /// <summary>Asks the page, because waiting for its load event can miss it. No navigation may begin meanwhile.</summary>
+    internal static Task UntilLoaded(IPage page) =>
+        Tests.Waiting.Until(async () => await page.EvaluateAsync<string>("document.readyState") == "complete");
 
     /// <summary>Opens a sign-in link and presses the button.</summary>
     internal async Task SignIn(IPage page, string code)
