@@ -13,7 +13,7 @@ internal static class NearestDoors
     [
         .. from one in doors
            let distance = one.Place?.DistanceTo(here)
-           orderby distance is null, distance
+           orderby distance ?? double.MaxValue
            select one.Door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
     ];
 }

@@ -16,11 +16,12 @@ internal sealed class AccessFilter(Selection selection)
     public bool IsNear(Place? place) => Area is null || Area.Contains(place);
 
     public bool Admits(PlacedOffering offering) =>
-        IsThere(offering.OnMap, offering.Place.IsOnline, hasVenue: !offering.Place.IsOnline) && HasWay(offering.View.Way);
+        IsThere(offering.OnMap, offering.Place.IsOnline, hasVenue: !offering.Place.IsOnline)
+        && (selection.Ways.IsEmpty || selection.Ways.Contains(offering.View.Way));
 
     public bool Admits(PlacedActivity activity) =>
         IsThere(activity.OnMap, activity.Place.IsOnline, hasVenue: activity.View.Format != ActivityFormat.Digital)
-        && HasWay(UsualWayTo(activity.View));
+        && (selection.Ways.IsEmpty || selection.Ways.Contains(UsualWayTo(activity.View)));
 
     /// <summary>What is only online is near every town, and in no county.</summary>
     private bool IsThere(Place? place, bool isOnline, bool hasVenue)
@@ -29,8 +30,6 @@ internal sealed class AccessFilter(Selection selection)
         var isInArea = (isOnline && Area is { Around.IsEmpty: false }) || IsNear(place);
         return hasFormat && isInArea && (counties is null || counties.Contains(place));
     }
-
-    private bool HasWay(WayToJoin way) => selection.Ways.IsEmpty || selection.Ways.Contains(way);
 
     /// <summary>Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.</summary>
     private static WayToJoin UsualWayTo(ActivityView activity) => activity.Profile.Access switch

@@ -45,7 +45,8 @@ internal static class Agenda
             }
 
             var next = day.AddDays(1);
-            day = dates.Count > 0 ? next : offerings.Min(it => it.PossibleFrom(next)) ?? DateOnly.MaxValue;
+            var goesOn = dates.Count > 0 || offerings.Any(it => it.PossibleFrom(next) == next);
+            day = goesOn ? next : offerings.Min(it => it.PossibleFrom(next)) ?? DateOnly.MaxValue;
         }
     }
 

@@ -11,7 +11,9 @@ namespace NetworkBackend.Agendas;
 /// <summary>An offering with its centre and its place on the map.</summary>
 internal sealed class PlacedOffering
 {
-    /// <summary>A bit for each weekday on which it has a time.</summary>
+    private const int AllWeekdays = 0b111_1111;
+
+    /// <summary>A bit for each weekday on which it can have a date.</summary>
     private readonly int weekdays;
 
     /// <param name="view">The offering.</param>
@@ -24,7 +26,11 @@ internal sealed class PlacedOffering
         IsAtCentre = place.Location is { } said ? said.Kind == LocationKind.House : house is not null && Premises.Contain(house, place, OnMap);
         var isElsewhere = !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
         Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
-        weekdays = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
+        if (view.State == OfferingState.Published)
+        {
+            var usual = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
+            weekdays = times.Exceptions.IsEmpty ? usual : AllWeekdays;
+        }
     }
 
     public OfferingView View { get; }
@@ -45,8 +51,7 @@ internal sealed class PlacedOffering
     public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
 
     /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
-    public bool MayBeOn(DateOnly day) =>
-        View.State == OfferingState.Published && ((weekdays & (1 << (int)day.DayOfWeek)) != 0 || !View.Facts.Times.Exceptions.IsEmpty);
+    public bool MayBeOn(DateOnly day) => (weekdays & (1 << (int)day.DayOfWeek)) != 0;
 
     /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
     public DateOnly? PossibleFrom(DateOnly day)

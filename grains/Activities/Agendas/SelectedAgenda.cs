@@ -104,8 +104,9 @@ internal sealed class SelectedAgenda(
         selection is not { Part: not AgendaPart.Activities, Venue: null } ? [] :
         [
             .. offerings
+                .Where(access.Admits)
                 .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
-                .Where(it => access.Admits(it) && IsSought(it.View))
+                .Where(it => IsSought(it.View))
                 .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),
         ];
 
@@ -113,13 +114,13 @@ internal sealed class SelectedAgenda(
     [
         .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
             .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
+            .Where(access.Admits)
             .Where(activity => activity.HasCentre || criteria.Any(it => it.AdmitsMembers))
             .Where(activity => criteria.All(it => Meets(activity, it)))
             .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
             .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))
-            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering)))
-            .Where(access.Admits),
+            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering))),
     ];
 
     private bool HasWords(string id) => withWords?.Contains(id) ?? true;

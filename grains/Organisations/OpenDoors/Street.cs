@@ -38,7 +38,7 @@ internal sealed class Street
 
     private static readonly StringComparer byName = StringComparer.Create(CultureInfo.GetCultureInfo("nb-NO"), ignoreCase: true);
 
-    private readonly ImmutableArray<(House House, Door Door)> all;
+    private readonly ImmutableArray<(Door Door, Place? Place)> byState;
     private readonly FrozenDictionary<OrganisationId, int> positions;
     private readonly DateTimeOffset computed;
 
@@ -51,7 +51,9 @@ internal sealed class Street
         // Examples have the number 00 00 00 00, which nobody answers.
         House[] answering =
             [.. doors.Where(it => it.Door.State == DoorState.Open && it.Door.Telephone.AsSpan().ContainsAnyInRange('1', '9')).Select(it => it.House)];
-        all = [.. doors.Select(it => it.Door.Telephone is null ? (it.House, it.Door with { Instead = Nearest(it.House, answering) }) : it)];
+        (House House, Door Door)[] all =
+            [.. doors.Select(it => it.Door.Telephone is null ? (it.House, it.Door with { Instead = Nearest(it.House, answering) }) : it)];
+        byState = [.. all.OrderBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place))];
         Doors =
         [
             .. all.OrderBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null }).ThenBy(it => order.IndexOf(it.Door.State))
@@ -81,8 +83,7 @@ internal sealed class Street
     }
 
     /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
-    public ImmutableArray<Door> From(Place here) =>
-        NearestDoors.From(here, all.OrderBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place)));
+    public ImmutableArray<Door> From(Place here) => NearestDoors.From(here, byState);
 
     private static Door DoorOf(House house, DateTimeOffset now)
     {
