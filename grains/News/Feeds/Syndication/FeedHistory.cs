@@ -14,6 +14,8 @@ internal sealed record EntryChange(UpdateId Update, long Source, bool IsGone, Da
 /// <summary>Reads the event log of a feed in parts of <see cref="ISyndicationQueries.ArchiveSize"/> changes. A complete part never changes.</summary>
 internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISingleton
 {
+    private const long ConcurrentChanges = 64;
+
     /// <summary>The number of complete parts at a version.</summary>
     public static long PartsBefore(long version) => version / ISyndicationQueries.ArchiveSize;
 
@@ -51,10 +53,11 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
     public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
     {
+        // Concurrent changes get their times before they commit, so the last one need not have the latest time.
         var times = await readModel.Query(
             $"""
             SELECT at FROM (SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1) own
-            UNION ALL SELECT at FROM (SELECT at FROM change ORDER BY seq DESC LIMIT 1) latest
+            UNION ALL SELECT MAX(at) FROM (SELECT at FROM change ORDER BY seq DESC LIMIT {ConcurrentChanges}) latest
             """,
             row => row.TimeOrNull("at"), cancellation);
         return times.Max();
