@@ -95,6 +95,8 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             return page with { RightUntil = DateTimeOffset.MinValue };
         }
 
-        return activity.SignUpCloses is { } closes && closes > at.Now && !(page.RightUntil < closes) ? page with { RightUntil = closes } : page;
+        var closes = activity.SignUpCloses;
+        var closesFirst = closes > at.Now && (page.RightUntil is null || closes < page.RightUntil);
+        return closesFirst ? page with { RightUntil = closes } : page;
     }
 }

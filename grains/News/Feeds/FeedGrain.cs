@@ -35,6 +35,7 @@ internal sealed class FeedGrain(
     /// <summary>Short enough for two consecutive calls within a lease.</summary>
     private static readonly TimeSpan FollowFor = IFeedGrain.Lease / 2.5;
 
+    /// <summary>Programs that call <see cref="Follow"/> themselves. The gateways follow the public version instead.</summary>
     private readonly GatewayLeases _followers = new(IFeedGrain.Lease, around.Clock);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private IGrainTimer? _timer;
@@ -61,13 +62,13 @@ internal sealed class FeedGrain(
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
-        _followers.Came(gateway, known);
+        _followers.Renew(gateway, known);
         return Next(known, FollowFor, cancellation);
     }
 
     public Task Leave(string gateway, CancellationToken cancellation)
     {
-        _followers.Left(gateway);
+        _followers.Release(gateway);
         return Task.CompletedTask;
     }
 

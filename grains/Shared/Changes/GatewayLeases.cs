@@ -7,23 +7,23 @@ namespace NetworkBackend.Changes;
 internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
 {
     private readonly Dictionary<string, Follower> _followers = new(StringComparer.Ordinal);
-    private TaskCompletionSource _came = new();
+    private TaskCompletionSource _changed = new();
 
     /// <param name="Shows">The version that it serves.</param>
-    /// <param name="Came">When its last call arrived. Never earlier than it was sent.</param>
-    private sealed record Follower(long Shows, long Came);
+    /// <param name="Renewed">When its last call arrived. Never earlier than it was sent.</param>
+    private sealed record Follower(long Shows, long Renewed);
 
     public bool IsEmpty => _followers.Count == 0;
 
     /// <summary>A gateway has called. It serves this version and nothing older.</summary>
-    public void Came(string gateway, long version)
+    public void Renew(string gateway, long version)
     {
         _followers[gateway] = new(version, clock.GetTimestamp());
         Pulse();
     }
 
     /// <summary>A gateway no longer serves its copy.</summary>
-    public void Left(string gateway)
+    public void Release(string gateway)
     {
         _followers.Remove(gateway);
         Pulse();
@@ -34,23 +34,23 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
     {
         while (_followers.Where(it => it.Value.Shows < version).ToArray() is { Length: > 0 } behind)
         {
-            var (gateway, last) = behind.MinBy(it => it.Value.Came);
-            var left = lease - clock.GetElapsedTime(last.Came);
+            var (gateway, last) = behind.MinBy(it => it.Value.Renewed);
+            var left = lease - clock.GetElapsedTime(last.Renewed);
             if (left <= TimeSpan.Zero)
             {
                 _followers.Remove(gateway);
                 continue;
             }
 
-            await _came.Task.WaitAsync(left, clock)
+            await _changed.Task.WaitAsync(left, clock)
                 .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     private void Pulse()
     {
-        var came = _came;
-        _came = new();
-        came.SetResult();
+        var changed = _changed;
+        _changed = new();
+        changed.SetResult();
     }
 }

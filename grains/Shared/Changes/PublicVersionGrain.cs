@@ -25,7 +25,7 @@ internal sealed class PublicVersionGrain(
         // Another silo, perhaps a dead one, may have given out leases until now.
         if (cluster.CurrentSnapshot.Members.Count > 1)
         {
-            _leases.Came("the gateways of an earlier activation", version: -1);
+            _leases.Renew("the gateways of an earlier activation", version: -1);
         }
 
         var interval = IPublicVersionGrain.PollInterval;
@@ -41,7 +41,7 @@ internal sealed class PublicVersionGrain(
 
     public async Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
     {
-        _leases.Came(gateway, known?.Activation == _version.Activation ? known.Position : -1);
+        _leases.Renew(gateway, known?.Activation == _version.Activation ? known.Position : -1);
         if (known == _version)
         {
             diagnostics.CountLongPoll(1);
@@ -55,7 +55,7 @@ internal sealed class PublicVersionGrain(
 
     public Task Leave(string gateway, CancellationToken cancellation)
     {
-        _leases.Left(gateway);
+        _leases.Release(gateway);
         return Task.CompletedTask;
     }
 

@@ -15,6 +15,7 @@ public interface ISyndicationQueries : IGrainWithStringKey
     const int ArchiveSize = 100;
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
+    /// <remarks>It includes what <c>Page</c>, <c>Select</c>, <c>Changes</c> and <c>Changed</c> return. They stay for existing programs.</remarks>
     [Alias("read")] Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
 
     /// <summary>Returns the time of the last event of a feed or of the last public change, whichever is later.</summary>

@@ -26,13 +26,13 @@ public class GatewaysWithLeases
         Task? seen = null;
         place.Do(() =>
         {
-            followers.Came("a", 4);
-            followers.Came("b", 4);
+            followers.Renew("a", 4);
+            followers.Renew("b", 4);
             seen = followers.HaveSeen(5);
         });
-        At(1, () => followers.Came("a", 5));
+        At(1, () => followers.Renew("a", 5));
         At(2, () => Assert.False(seen!.IsCompleted));
-        At(3, () => followers.Came("b", 6));
+        At(3, () => followers.Renew("b", 6));
         turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
         Assert.Equal((true, 3.0), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(turns.Now).TotalSeconds));
     }
@@ -43,10 +43,10 @@ public class GatewaysWithLeases
         Task? seen = null;
         place.Do(() =>
         {
-            followers.Came("a", 4);
+            followers.Renew("a", 4);
             seen = followers.HaveSeen(5);
         });
-        At(1, () => followers.Left("a"));
+        At(1, () => followers.Release("a"));
         turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
         Assert.Equal((true, 1.0), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(turns.Now).TotalSeconds));
     }
@@ -55,7 +55,7 @@ public class GatewaysWithLeases
     public void that_are_gone_hold_a_change_up_for_one_lease()
     {
         Task? seen = null;
-        place.Do(() => followers.Came("a", 4));
+        place.Do(() => followers.Renew("a", 4));
         At(1, () => seen = followers.HaveSeen(5));
         turns.Run(() => seen is not { IsCompleted: true }, TimeSpan.FromMinutes(1).Ticks, 0);
         Assert.Equal((true, IFeedGrain.Lease), (seen!.IsCompletedSuccessfully, TimeSpan.FromTicks(turns.Now)));
