@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Desk;
 using NetworkBackend.Api.Files.Reading;
@@ -42,6 +43,7 @@ internal static class Gateway
             services.AddHostedService(it => it.GetRequiredService<CacheLease>());
         }
 
+        services.AddSingleton<IOutgoingGrainCallFilter, DependentItemsFilter>();
         services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(it => new TokenReader(

@@ -11,6 +11,11 @@ internal sealed class RenamingGrain(IEventStore store, IReadModel readModel, Tim
         // The messages first: one that is written later belongs to a name that may not be read here.
         var stream = this.GetGrainId().ToString();
         var messages = await store.ReadOutbox(stream, cancellation);
+        if (messages.IsEmpty)
+        {
+            return true;
+        }
+
         var id = GrainAccess.IdOf(this.GetPrimaryKeyString());
         var amongOthers = $"%\"{id}\"%";
         var coming = await readModel.Query(
@@ -19,7 +24,7 @@ internal sealed class RenamingGrain(IEventStore store, IReadModel readModel, Tim
               AND (dated > {clock.Now()} OR state = {ActivityState.Postponed.Word()})
             """,
             row => new ActivityId(row.Text("id")), cancellation);
-        foreach (var activity in messages.IsEmpty ? [] : coming)
+        foreach (var activity in coming)
         {
             if (!await GrainFactory.Activity(activity).RefreshAnnouncement(cancellation))
             {

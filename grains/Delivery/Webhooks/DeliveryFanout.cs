@@ -9,7 +9,7 @@ namespace NetworkBackend.Webhooks;
 /// results.
 /// </summary>
 internal sealed class DeliveryFanout(
-    IEventStore store, IReadModel readModel, SelectedDeliveries selected, CommitAnnouncer announcer, TimeProvider clock)
+    IEventStore store, IReadModel readModel, SelectedDeliveries selected, ChangeVisibility visibility, TimeProvider clock)
     : ISingleton
 {
     /// <summary>The name of the stored position in the list of changes.</summary>
@@ -52,8 +52,11 @@ internal sealed class DeliveryFanout(
             return false;
         }
 
-        // Receivers read at once, and the writer may still be waiting for gateways, or have crashed.
-        await announcer.Announce(next[^1]);
+        if (webhooks > 0)
+        {
+            await visibility.AwaitChanges(from, next[^1], cancellation);
+        }
+
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
 
         // Repeating this adds nothing.
@@ -80,7 +83,7 @@ internal sealed class DeliveryFanout(
             return false;
         }
 
-        await announcer.Announce(next[^1]);
+        await visibility.AwaitPosition(next[^1]);
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
         await Write(
             cancellation,

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Activities;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
@@ -51,7 +50,6 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         var edited = await Announce(new { texts = new[] { new { language = "nb", title = "Fagdag", body = "Egne ord." } } });
 
         (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, anyVersion)).IsStatus(200);
-        Assert.True(await on.Services.GetRequiredService<IGrainFactory>().Teller($"renaming/o:{owner}").Tell(default));
 
         Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
         Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);

@@ -15,6 +15,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     private string centre = "";
     private string update = "";
     private string offering = "";
+    private string name = "Huset Nord";
+    private string street = "Nordgata";
     private int number;
 
     public string Id => centre;
@@ -36,11 +38,17 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         $"/updates/{update}.html",
     ];
 
-    public Func<Task<Reply>>[] Changes => [Rename, CancelDate, CloseDay, Publish, Revise, Pin, RetitleActivity];
+    public Func<Task<Reply>>[] Changes => [Rename, Move, CancelDate, CloseDay, Publish, Mirror, Revise, Pin, RetitleActivity];
+
+    /// <summary>Earlier names and addresses, which no output may show any more.</summary>
+    public List<string> Outdated { get; } = [];
+
+    private string Address => $"{street} 1, 2317 Hamar";
 
     public async Task Create()
     {
         centre = await gateway.Centre();
+        (await Rename()).IsStatus(200);
         (await WriteHours(isNew)).IsStatus(201);
         update = (await Publish()).Text("id");
         offering = (await gateway.Operator.Post("/v1/offerings", new
@@ -50,16 +58,30 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         })).IsStatus(201).Text("id");
         Activity = (await gateway.Operator.Post("/v1/activities", new
         {
-            owner = centre, kind = "course", title = "Kurs", format = "physical", place = "Hamar",
+            owner = centre, kind = "course", title = "Kurs", format = "physical", place = Address,
             starts = $"{Day(3)}T17:00", ends = $"{Day(3)}T19:00", pools = new { physical = new { capacity = 1 } },
         })).IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, any)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, any)).IsStatus(200);
     }
 
-    public Task<Reply> Rename() => gateway.Operator.Patch($"/v1/centres/{centre}", new { name = gateway.Name("Huset") }, any);
+    public Task<Reply> Rename()
+    {
+        Outdated.Add(name);
+        name = $"{gateway.Name("Huset")} Nord";
+        return gateway.Operator.Patch($"/v1/centres/{centre}", new { name }, any);
+    }
 
     public Task<Reply> Withdraw() => gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, any);
+
+    private Task<Reply> Move()
+    {
+        Outdated.Add(street);
+        street = $"Sørgat{new string('a', Outdated.Count)}n";
+        return WriteHours(any);
+    }
+
+    private Task<Reply> Mirror() => gateway.Operator.Put($"/v1/external-updates/{centre}/post", new { texts = Texts() });
 
     private Task<Reply> CancelDate() =>
         gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Day(1)}", new { reason = gateway.Name("Sykdom") });
@@ -84,7 +106,7 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     {
         var times = new[] { new { days = week, starts = "08:00", ends = "15:00" } };
         var exceptions = new[] { new { date = Day(2), reason = gateway.Name("Maling") } };
-        var hours = new { visits = "walk-in", times, exceptions, @checked = Day(0) };
+        var hours = new { visits = "walk-in", times, exceptions, address = Address, @checked = Day(0) };
         return gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, condition);
     }
 

@@ -24,14 +24,15 @@ public class ReadingAfterAWrite
         {
             // Some changes come in the second of the one before.
             gateways.Clock.Now += TimeSpan.FromSeconds(random.Next(2) == 0 ? 0.1 : 3);
-            await Check(gateways.Second, centre.Outputs, change);
+            await Check(gateways.Second, centre, change);
         }
     });
 
-    private async Task Check(Client reader, string[] paths, Func<Task<Reply>> change)
+    private async Task Check(Client reader, ChangingCentre centre, Func<Task<Reply>> change)
     {
         round++;
         var newHost = $"h{round:d4}.example";
+        var paths = centre.Outputs;
         random.Shuffle(paths);
         var before = await Task.WhenAll(paths.Select(it => reader.Get(it, ("Host", Host))));
         Assert.All(before, it => it.IsStatus(200));
@@ -49,6 +50,7 @@ public class ReadingAfterAWrite
             var what = $"{path} after {change.Method.Name}, with seed {Trials.Seed}";
 
             Assert.True(TextOf(plain) == expected, $"stale: {what}");
+            Assert.False(centre.Outdated.Exists(expected.Contains), $"an earlier name or address: {what}");
             Assert.True(isSame == (byTag.Status == 304), $"{byTag.Status} by ETag: {what}");
             Assert.True(isSame || byDate.Status != 304, $"304 by date: {what}");
             changed += isSame ? 0 : 1;

@@ -1,0 +1,30 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+
+namespace NetworkBackend.Api.Agendas;
+
+/// <summary>Lets the commands of the API and the desk wait for their <see cref="DependentItems"/>.</summary>
+/// <param name="services">Gives the grain factory, which itself depends on all filters.</param>
+internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoingGrainCallFilter
+{
+    public Task Invoke(IOutgoingGrainCallContext context) => HasDependents(context) ? InvokeAndWait(context) : context.Invoke();
+
+    /// <summary>In a process with a silo, the calls between grains come here too.</summary>
+    private static bool HasDependents(IOutgoingGrainCallContext context) =>
+        context.Grain is ICentreGrain or IMemberGrain or IHoursGrain or IOfferingGrain
+        && context.SourceContext?.GrainInstance is not Grain
+        && context.Request.GetArgumentCount() > 0
+        && context.Request.GetArgument(0) is Command;
+
+    private async Task InvokeAndWait(IOutgoingGrainCallContext context)
+    {
+        await context.Invoke();
+        var id = GrainAccess.IdOf(context.TargetId.Key.ToString()!);
+        OrganisationId[] organisations = context.Grain is ICentreGrain or IMemberGrain ? [new(id)] : [];
+        await DependentItems.CatchUp(services.GetRequiredService<IGrainFactory>(), organisations);
+    }
+}
