@@ -53,7 +53,10 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <summary>As <see cref="MakeCodes"/>, and opens the usual evaluation in the same transaction if there is none.</summary>
     [Alias("hand-out-codes")] Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation);
 
-    /// <summary>Called by the activity after <see cref="IActivityGrain.HoldAndAsk"/>. Safe to repeat.</summary>
+    /// <summary>Called by the activity after <see cref="IActivityGrain.HoldAndAsk"/>, with what its owner sees. Safe to repeat.</summary>
+    [Alias("open-usual")] Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);
+
+    /// <summary>As <see cref="OpenUsual"/>, but asks the activity, which therefore must not wait for it.</summary>
     [Alias("ask-participants")] Task AskParticipants(OrganisationId owner, CancellationToken cancellation);
 
     /// <summary>Erases free-text answers of a closed evaluation. The counts stay. For organisers. Idempotent.</summary>

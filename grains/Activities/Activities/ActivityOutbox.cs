@@ -54,8 +54,16 @@ internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFact
 
     private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
         (version, message) => message == AskParticipants
-            ? grains.Evaluation(id).AskParticipants(journal.Durable.State.Owner, CancellationToken.None)
+            ? OpenEvaluation(id, journal.Durable.State)
             : updates.BringInLine(id, journal.Stream, journal.Durable.State, version, JournalJson.Read<AnnounceActivity>(message));
+
+    private Task OpenEvaluation(ActivityId id, Activity activity)
+    {
+        Caller editor = new(Person: null, activity.Owner, Role.Editor, Scopes: [], Key: null);
+        var view = ActivityViews.Of(id, activity, reason: null, editor);
+        var standing = activity.StandingOf(editor, [], clock.Now());
+        return grains.Evaluation(id).OpenUsual(editor, view, standing, CancellationToken.None);
+    }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The joint update on {Activity} is outdated; it is tried again")]
     private partial void DeliveryFailed(Exception error, ActivityId activity);

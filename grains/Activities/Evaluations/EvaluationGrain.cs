@@ -84,12 +84,24 @@ internal sealed class EvaluationGrain(
         return outcome.Select(_ => tickets.Codes(Id, command, count));
     }
 
+    public async Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        if (UsualEvaluation.HasEnoughParticipants(activity))
+        {
+            Command command = new(by, $"evaluation:{Id}:ask", "");
+            await Record(command, it => it.PlanUsual(standing, activity, Clock.Now()), AppendExtras.Silent, cancellation);
+        }
+    }
+
     public async Task AskParticipants(OrganisationId owner, CancellationToken cancellation)
     {
-        Command command = new(new(Person: null, owner, Role.Editor, Scopes: [], Key: null), $"evaluation:{Id}:ask", "");
-        if ((await GrainFactory.Activity(Id).Get(command.By, cancellation)).Value is { } activity && UsualEvaluation.HasEnoughParticipants(activity))
+        Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
+        var activity = await GrainFactory.Activity(Id).Get(editor, cancellation);
+        var standing = await Standing(editor, cancellation);
+        if (activity.Succeeded && standing.Succeeded)
         {
-            await Shown(command, (it, standing) => it.PlanUsual(standing, activity, Clock.Now()), AppendExtras.Silent, cancellation);
+            await OpenUsual(editor, activity.Value, standing.Value, cancellation);
         }
     }
 

@@ -17,9 +17,6 @@ public class GrainCalls
 
         // Only a draft from minutes asks the activity, and an announcement is none.
         "ActivityGrain calls IUpdateGrain.Draft",
-
-        // The activity is reentrant, and is only read.
-        "ActivityGrain calls IEvaluationGrain.AskParticipants",
     ];
 
     /// <summary>The methods of grain interfaces, and those that implement them.</summary>
