@@ -14,10 +14,20 @@ internal static class DeadlineTimer
     IActsWhenDue
     {
         before?.Dispose();
-        return due - clock.GetUtcNow() is { } wait && wait <= DeadlineGrain.Ahead
-            ? grain.RegisterGrainTimer(
-                grain.Act, new() { DueTime = wait > TimeSpan.Zero ? wait : TimeSpan.Zero, Period = Timeout.InfiniteTimeSpan, Interleave = true,
-                    KeepAlive = true })
-            : null;
+        if (due - clock.GetUtcNow() is not { } wait || wait > DeadlineGrain.Ahead)
+        {
+            return null;
+        }
+
+        GrainTimerCreationOptions once = new()
+        {
+            DueTime = wait > TimeSpan.Zero ? wait : TimeSpan.Zero,
+            Period = Timeout.InfiniteTimeSpan,
+            Interleave = true,
+            KeepAlive = true,
+        };
+
+        // Not with the timer's own token: each write replaces the timer, and would cancel the work that it has begun.
+        return grain.RegisterGrainTimer(() => grain.Act(CancellationToken.None), once);
     }
 }
