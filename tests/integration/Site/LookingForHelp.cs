@@ -76,6 +76,7 @@ public class LookingForHelp(RunningGateway gateway)
     public async Task following_the_news_takes_one_address()
     {
         var page = await Page("/feeds.html");
+        Assert.StartsWith("webcal://", page.QuerySelector("a[href$='all.ics']")!.GetAttribute("href"), StringComparison.Ordinal);
         Assert.EndsWith("/feeds/all.rss", page.QuerySelector("main input")!.GetAttribute("value"), StringComparison.Ordinal);
         Assert.DoesNotContain(page.QuerySelectorAll("main a[href*='/feeds/']"), it => it.Closest("details") is null);
     }

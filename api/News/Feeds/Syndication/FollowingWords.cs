@@ -3,7 +3,7 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <summary>The texts of the page that explains how to follow the news.</summary>
 internal sealed record FollowingWords(
     string Title, string Lead, string Reader, string WhatIsAReader, string GetOne, string CopyThis, string PasteIt, string Calendar, string CalendarText,
-    string CalendarLink, string Email, string EmailText, string EmailLink, string Less, string Topics, string Centres, string Networks, string AllInOneFile)
+    string Email, string EmailText, string EmailLink, string Less, string Topics, string Centres, string Networks, string AllInOneFile)
 {
     private static readonly FollowingWords bokmal = new(
         Title: "Følg nyhetene",
@@ -15,7 +15,6 @@ internal sealed record FollowingWords(
         PasteIt: "Lim den inn der appen spør hva du vil følge.",
         Calendar: "I kalenderen",
         CalendarText: "Da ser du det som skjer på sentrene, ved siden av dine egne avtaler.",
-        CalendarLink: "Legg aktivitetene i kalenderen",
         Email: "På e-post",
         EmailText: "Vi har ikke nyhetsbrev, for da måtte vi lagre hvem som leser her. Spør gjerne senteret ditt hva som skjer.",
         EmailLink: "Finn et senter",
@@ -35,7 +34,6 @@ internal sealed record FollowingWords(
         PasteIt: "Lim ho inn der appen spør kva du vil følgje.",
         Calendar: "I kalenderen",
         CalendarText: "Då ser du det som skjer på sentera, ved sida av dine eigne avtalar.",
-        CalendarLink: "Legg aktivitetane i kalenderen",
         Email: "På e-post",
         EmailText: "Vi har ikkje nyheitsbrev, for då måtte vi lagre kven som les her. Spør gjerne senteret ditt kva som skjer.",
         EmailLink: "Finn eit senter",
@@ -55,7 +53,6 @@ internal sealed record FollowingWords(
         PasteIt: "Paste it where the app asks what you want to follow.",
         Calendar: "In your calendar",
         CalendarText: "You see what is on at the centres beside your own appointments.",
-        CalendarLink: "Add the activities to your calendar",
         Email: "By e-mail",
         EmailText: "There is no newsletter, because we would have to store who reads here. Ask your centre what is on.",
         EmailLink: "Find a centre",

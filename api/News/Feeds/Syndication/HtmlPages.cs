@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using NetworkBackend.Feeds.Syndication;
+using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Selections;
 using NetworkBackend.Web.Words;
@@ -38,7 +39,10 @@ internal static class HtmlPages
     {
         var says = FollowingWords.In(words.Language);
         var alternates = Alternates(words.All, format => addresses.Of(NetworkBackend.Feeds.FeedId.All, format));
-        SiteLinks links = new(SiteWords.In(words.Language).Prefix);
+        var site = SiteWords.In(words.Language);
+        SiteLinks links = new(site.Prefix);
+        var calendar = $"/calendars/all.ics{links.LanguageQuery}";
+        var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
         var address = HtmlEncode(addresses.Of(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
         var centres = List(says.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
         var networks = List(says.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
@@ -55,7 +59,9 @@ internal static class HtmlPages
             </ol>
             <h2>{says.Calendar}</h2>
             <p>{says.CalendarText}</p>
-            <p><a class="button quiet" type="text/calendar" href="/calendars/all.ics{links.LanguageQuery}">{says.CalendarLink}</a></p>
+            <p><a class="button quiet" href="{subscription}">{site.Subscribe}</a></p>
+            <p class="small">{site.SubscriptionMeans}
+            <a type="text/calendar" href="{calendar}">{site.DownloadCalendarFile}</a>. {site.FileIsNotUpdated}</p>
             <h2>{says.Email}</h2>
             <p>{says.EmailText} <a href="{links.Centres}">{says.EmailLink}</a></p>
             <details><summary>{says.Less}</summary>
