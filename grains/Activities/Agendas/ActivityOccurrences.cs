@@ -65,7 +65,7 @@ internal sealed class PlacedActivity
         get
         {
             var profile = View.Profile;
-            var isGuessed = profile.Location is null && Place.House is null && Host is not null;
+            var isGuessed = profile.Location is null && Place.House is null && (Host is not null || OnMap is null);
             var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
             return View.Format != ActivityFormat.Digital && (isGuessed || mayBeWalkIn);
         }

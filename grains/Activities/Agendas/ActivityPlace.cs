@@ -43,8 +43,9 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     private static ActivityPlace Elsewhere(OccurrencePlace written, House? owner)
     {
         var named = written.Venue is null ? null : Premises.Locate(owner, null, written.Venue);
-        var hasStreet = written.Venue is not null && Premises.HasStreet(written.Venue);
-        var onMap = hasStreet ? named ?? owner?.Place : named;
+        var hasStreet = written.Venue is not null && Premises.HasStreetBesidesRooms(written.Venue);
+        var isLocal = hasStreet && !Premises.EndsWithName(written.Venue!);
+        var onMap = isLocal ? named ?? owner?.Place : named;
         return new(written with { Town = onMap?.Name, IsNamed = hasStreet || named is not null }, Host: null, onMap);
     }
 
@@ -52,7 +53,14 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     private static ActivityPlace Guessed(ActivityPlace place, House? owner, IEnumerable<House> organisers)
     {
         var line = place.Shown.Venue!;
-        var host = place.Shown.IsNamed ? organisers.FirstOrDefault(it => Premises.Contain(it, line, place.OnMap)) : owner;
-        return place with { Host = host, Shown = place.Shown with { House = Premises.HasStreet(line) ? host?.Id : null } };
+        if (!Premises.HasStreet(line))
+        {
+            var nearby = organisers.FirstOrDefault(it => Premises.Contain(it, line, place.OnMap));
+            return place with { Host = place.Shown.IsNamed ? nearby : owner };
+        }
+
+        var host = organisers.FirstOrDefault(it => Premises.HasAddress(it, line, place.OnMap ?? owner?.Place));
+        var onMap = place.OnMap ?? host?.Place;
+        return new(place.Shown with { Town = onMap?.Name, House = host?.Id }, host, onMap);
     }
 }

@@ -40,6 +40,12 @@ internal static partial class Premises
     /// <summary>True if a line has a street with a number.</summary>
     public static bool HasStreet(string line) => StreetsIn(line).Any();
 
+    /// <summary>The same, but "høringssal 1" and "Auditorium 2" do not count.</summary>
+    public static bool HasStreetBesidesRooms(string line) => StreetsIn(line).Any(it => !NumberedRoom().IsMatch(it));
+
+    /// <summary>True if a name follows the street, as in "Nyhavn 17, København". That may be a town abroad.</summary>
+    public static bool EndsWithName(string line) => NameAfterComma().IsMatch(line);
+
     /// <summary>True if an activity's line has the street address of a house.</summary>
     public static bool HasAddress(House house, string? line) =>
         line is not null && HasStreet(line) && HasAddress(house, line, Locate(house, null, line));
@@ -88,4 +94,10 @@ internal static partial class Premises
 
     [GeneratedRegex("(?:gaten|gata|gate|gt|veien|vegen|vei|veg|vn)$")]
     private static partial Regex KindOfStreet();
+
+    [GeneratedRegex(@"(?:rom|rommet|room|sal|salen|hall|auditorium|studio|etg|plan|avdeling|post)\d")]
+    private static partial Regex NumberedRoom();
+
+    [GeneratedRegex(@",[\d\s]*\p{Lu}[\p{L} -]+$")]
+    private static partial Regex NameAfterComma();
 }

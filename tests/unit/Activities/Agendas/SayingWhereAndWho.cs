@@ -9,6 +9,7 @@ public class SayingWhereAndWho
 {
     [Theory]
     [InlineData("Stortinget"), InlineData("Nidaros DPS"), InlineData("Thon Hotell"), InlineData("Biblioteket"), InlineData("København")]
+    [InlineData("Stortinget, høringssal 1"), InlineData("Scandic, Auditorium 2"), InlineData("Grupperom 3")]
     public void gives_an_unrecognised_place_no_town_or_street_until_staff_name_the_house(string place)
     {
         var unclear = Course.Profile with { Place = place };
@@ -16,6 +17,12 @@ public class SayingWhereAndWho
         Assert.True(Day(unclear).Place is { Town: null, Address: null, House: null, IsNamed: false });
         Assert.Equal(Centre.Address, Day(unclear with { Location = Location.At(Centre.Id) }).Place.Address);
     }
+
+    [Theory]
+    [InlineData("Nyhavn 17, København", null), InlineData("Drottninggatan 5, 111 51 Stockholm", null)]
+    [InlineData("Skoleveien 9", "Hamar"), InlineData("Skoleveien 9, 2. etasje", "Hamar"), InlineData("Storgata 12 B, Peisestua", "Hamar")]
+    public void puts_a_street_in_the_owners_town_unless_it_may_name_another(string place, string? town) =>
+        Assert.Equal(town, Day(Course.Profile with { Place = place }).Place.Town);
 
     [Fact]
     public void keeps_closings_from_what_is_elsewhere()
