@@ -123,7 +123,10 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         return troubles;
     }
 
-    /// <summary>The coming activities of an organiser of which somebody may not have heard the latest.</summary>
+    /// <summary>
+    /// The coming activities of an organiser of which somebody may not have heard the latest.
+    /// A change never waits, because the date that people know may be much sooner than the new one.
+    /// </summary>
     public async Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation)
     {
         var now = clock.Now();
@@ -131,7 +134,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             $"""
             SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
               JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now} AND (m.next IS NULL OR (m.at < {now - late} AND a.dated < {now + soon})) ORDER BY a.id
+            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
+              AND (m.next IS NULL OR (m.at < {now - late} AND (a.dated < {now + soon} OR m.type = {ParticipantMail.Reshaped})))
+            ORDER BY a.id
             """,
             row => new ActivityId(row.Text("id")), cancellation);
     }

@@ -159,7 +159,7 @@ public class DeliveringMail
         await using var silo = await Begin(database);
         post.Refused[Ola] = MailFault.Server;
         await SignUp(silo, Ola);
-        clock.Now = Starts.AddDays(-1);
+        clock.Now = Starts.AddDays(-4);
         await Round(silo);
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
         Assert.True((await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)).Succeeded);
