@@ -49,6 +49,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Follows a change to its house or its offering, and tells those for whom something differs.</summary>
     [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
 
+    /// <summary>Returns whom <see cref="Follow"/> would tell, and changes nothing.</summary>
+    [Alias("preview-follow")] Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation);
+
     /// <summary>Returns the participants whom the caller should contact. Empty for callers who may not see them.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="hasMail">False if the installation sends no e-mail.</param>

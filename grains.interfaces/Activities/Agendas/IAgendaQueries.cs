@@ -220,10 +220,7 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// <summary>Returns what a centre should say more about. Empty for others than its staff.</summary>
     [Alias("unclear")] Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>
-    /// Returns the coming days of activities with participants that depend on a centre's house, or on one of its offerings.
-    /// Empty for others than its staff, who see unlisted activities only if they organise them.
-    /// </summary>
-    [Alias("with-participants")] Task<ImmutableArray<Occurrence>> WithParticipants(
-        Caller by, OrganisationId centre, OfferingId? offering, CancellationToken cancellation);
+    /// <summary>Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.</summary>
+    [Alias("affected-by")]
+    Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation);
 }

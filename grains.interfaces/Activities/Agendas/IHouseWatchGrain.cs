@@ -1,3 +1,4 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Weekly;
@@ -19,8 +20,10 @@ public sealed partial record WatchedFacts(
 /// <param name="Offering">The offering; null if the house has changed.</param>
 /// <param name="Before">Null if the centre was closed down, or if no date of the offering differed.</param>
 /// <param name="After">The same after the change.</param>
+/// <param name="IsCorrection">True if staff have said that the address only has a new spelling.</param>
 [GenerateSerializer, Immutable, Alias("watched-change")]
-public sealed partial record WatchedChange(OrganisationId Centre, OfferingId? Offering, WatchedFacts? Before, WatchedFacts? After);
+public sealed partial record WatchedChange(
+    OrganisationId Centre, OfferingId? Offering, WatchedFacts? Before, WatchedFacts? After, bool IsCorrection = false);
 
 /// <summary>Passes changes of houses and offerings on to what takes place in them. There is one.</summary>
 [Alias("house-watch"), GrainKey('c', "house-watch")]
@@ -34,4 +37,10 @@ public interface IHouseWatchGrain : IGrainWithStringKey
 
     /// <summary>Returns when all changes so far are passed on. Grains must not wait for this, because it calls them.</summary>
     [Alias("catch-up")] Task CatchUp(CancellationToken cancellation);
+
+    /// <summary>
+    /// Says, before a change is saved, whether its address is only a new spelling, of which nobody is told. The last answer counts.
+    /// Does nothing for others than the centre's editors.
+    /// </summary>
+    [Alias("mark-correction")] Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation);
 }

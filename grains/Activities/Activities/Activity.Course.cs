@@ -53,12 +53,13 @@ internal sealed partial record Activity
         var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
         var held = HeldDays(at).Where(it => it.Ends <= at).Select(it => new HeldDay(it.Starts, Format, profile.Place, profile.Location));
 
-        // Feeds have shown only the next day. The first one has the activity's own id, which stays wherever it moves.
-        var shown = Meetings.Where(it => it.Ends > at).Take(1).Except(Meetings.Take(1));
-        var dropped = shown.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
+        // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
+        var next = Meetings.Where(it => it.Ends > at).Take(1).Except(Meetings.Take(1));
+        var announced = days.Count < Meetings.Length ? Meetings : next;
+        var dropped = announced.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
         CourseHistory history = new(
             [.. (History?.Held ?? []).UnionBy(held, it => it.Starts)],
-            [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day))]);
+            [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day)).OrderBy(it => it.Starts)]);
         return history.Held.IsEmpty && history.Dropped.IsEmpty ? null : history;
     }
 
@@ -90,7 +91,31 @@ internal sealed partial record Activity
             ({ } next, true) => WithNextStart(next, now),
             _ => ActivityRefusals.WrongDays,
         };
+        if (moved.Succeeded && starts is null && ends is { } newEnd && Meetings.Length > 1)
+        {
+            return newEnd > now ? WithLastDayEnding(moved.Value, newEnd) : ActivityRefusals.DateToCome;
+        }
+
         return isSame || !moved.Succeeded ? moved : WithEnd(moved.Value, ends ?? moved.Value.Times.Ends);
+    }
+
+    /// <summary>
+    /// A course's days come from its programme, so that has to follow a new end.
+    /// An end on a later day only makes room for more sessions.
+    /// </summary>
+    private static Outcome<ActivityFacts> WithLastDayEnding(ActivityFacts facts, DateTimeOffset ends)
+    {
+        var kept = facts.Programme.RemoveAll(it => it.Starts >= ends);
+        if (kept.IsEmpty)
+        {
+            return ActivityRefusals.EndsBefore;
+        }
+
+        var last = kept.Max(it => it.Ends);
+        var isCut = kept.Length < facts.Programme.Length;
+        var isExtended = !isCut && ends > facts.Times.Ends && Oslo.DayOf(last) == Oslo.DayOf(ends);
+        var sessions = kept.Select(it => it.Ends > ends || (isExtended && it.Ends == last) ? it with { Ends = ends } : it);
+        return WithEnd(facts with { Programme = [.. sessions] }, isCut && last < ends ? last : ends);
     }
 
     private static Outcome<ActivityFacts> WithEnd(ActivityFacts facts, DateTimeOffset? ends)

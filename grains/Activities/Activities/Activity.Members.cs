@@ -44,7 +44,7 @@ internal sealed partial record Activity
     /// <summary>A member's answer, by the rules for centres. Any other organisation's decision stays as it is.</summary>
     public Decision<ActivityEvent> AsMember(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
     {
-        if (InvitedMembers.Of(member) is null || answer.Events.IsDefaultOrEmpty)
+        if (InvitedMembers.Of(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
         {
             return answer;
         }

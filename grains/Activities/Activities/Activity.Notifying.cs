@@ -51,7 +51,19 @@ internal sealed partial record Activity
             events.AddRange(MoveTo(change.Centre, moved, now));
         }
 
-        var aspects = ScheduleComparison.Of(before, With(events).PlacedIn(later), now);
+        var after = With(events).PlacedIn(later);
+        var aspects = ScheduleComparison.Of(before, after, now);
+        if (change.IsCorrection)
+        {
+            aspects &= ~ScheduleAspects.Place;
+        }
+
+        if (IsPublic && aspects == ScheduleAspects.None && events.Count == 0 && before.Place != after.Place)
+        {
+            // Nobody is told of a new spelling, but calendars take it only with a higher sequence number.
+            events.Add(new ScheduleChanged(Told: [], Revision + 1, Sequence + 1, now, IsCorrection: true));
+        }
+
         return events.Concat(IsPublic ? Notices(events, aspects, change.Centre, now) : []).ToImmutableArray();
     }
 
@@ -102,7 +114,7 @@ internal sealed partial record Activity
         if (aspects != ScheduleAspects.None && !isReshaped)
         {
             notices.Add(new ScheduleChanged(
-                [.. after.Organisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now));
+                [.. after.NamedOrganisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now));
         }
 
         notices.AddRange(

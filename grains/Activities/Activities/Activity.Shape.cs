@@ -76,7 +76,7 @@ internal sealed partial record Activity
     }
 
     private ImmutableArray<OrganisationId>? OrganisersBesides(Caller by) =>
-        Organisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others ? others : null;
+        NamedOrganisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others ? others : null;
 
     /// <summary>The events that follow from the change. Registrations that keep their state are not included.</summary>
     private IEnumerable<ActivityEvent> Consequences(Activity reshaped, PlannedSeats seats, bool moved, DateTimeOffset now)

@@ -122,7 +122,9 @@ internal sealed record ActivityReshaped(
 /// <param name="Revision">The activity's revision afterwards. An edit in the same transaction has raised it already.</param>
 /// <param name="Sequence">The same for its sequence number in calendars.</param>
 /// <param name="At">The time of the change.</param>
-internal sealed record ScheduleChanged(ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At) : ActivityEvent;
+/// <param name="IsCorrection">True if only calendars need to know.</param>
+internal sealed record ScheduleChanged(
+    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At, bool IsCorrection = false) : ActivityEvent;
 
 /// <summary>Something differs for these participants, who get an e-mail or a call.</summary>
 internal sealed record ParticipantsNotified(

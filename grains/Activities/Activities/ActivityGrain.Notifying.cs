@@ -25,6 +25,15 @@ internal sealed partial class ActivityGrain
         await DispatchSoon(outcome, cancellation);
     }
 
+    public async Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation)
+    {
+        var surroundings = await CurrentSurroundings(cancellation);
+        var view = (await Get(by, cancellation)).Value;
+        var affected = AffectedIn(Journal.Durable.State.Follow(change, surroundings, Clock.Now()).Events);
+        var isHidden = view is { IsUnlisted: true } && !Journal.Durable.State.Organisers.Any(by.MayReadFor);
+        return new(isHidden ? null : view, affected);
+    }
+
     public async Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation)
     {
         ForgetIfUnknown();

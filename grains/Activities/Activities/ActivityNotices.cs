@@ -22,7 +22,7 @@ internal static class ActivityNotices
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify("activity.declined", it.After.Organisers),
             OrganiserWithdrew or MemberAnswered => Notify("activity.left", it.After.Organisers),
             ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),
-            ActivityReshaped or ScheduleChanged => Notify("activity.reshaped", it.After.Parties),
+            ActivityReshaped or ScheduleChanged { IsCorrection: false } => Notify("activity.reshaped", it.After.Parties),
             _ => [],
         };
 

@@ -107,7 +107,7 @@ internal static class ActivityRows
             .. of.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. of.IsListed ? of.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated)) : [],
             .. of.HasUnreadRemoval ? new[] { (RemovalLabel, of.Owner.Value, dated) } : [],
-            .. of.Unaware.Select(it => (UnawareLabel, it.Value, dated)),
+            .. of.Unaware.Intersect(of.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
 

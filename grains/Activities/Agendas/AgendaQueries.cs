@@ -10,7 +10,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Agendas;
 
 [GrainType("agenda-queries"), StatelessWorker, Reentrant]
-internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selector, AgendaRows rows, TimeProvider clock) : Grain, IAgendaQueries
+internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selector, AgendaRows rows, WatchedRows watched, TimeProvider clock)
+    : Grain, IAgendaQueries
 {
     private const int ActivitiesAtOnce = 200;
 
@@ -84,23 +85,21 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
             [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)]);
     }
 
-    public async Task<ImmutableArray<Occurrence>> WithParticipants(
-        Caller by, OrganisationId centre, OfferingId? offering, CancellationToken cancellation)
+    public async Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation)
     {
-        if (!by.MayReadFor(centre))
+        var change = PlannedChanges.Resolve(planned, await copy.Current(cancellation), Oslo.DayOf(clock.GetUtcNow()));
+        if (!by.MayEditFor(planned.Centre) || change is null || change.Before == change.After)
         {
             return [];
         }
 
-        var now = clock.GetUtcNow();
-        var sources = await copy.Current(cancellation);
-        var own = (await Planned(by, centre, cancellation)).Select(sources.Placed);
-        var days = own.UnionBy(sources.Activities, it => it.View.Id)
-            .Where(it => it.Ends > now && (offering is null ? it.Host?.Id == centre : it.Offering?.Id == offering))
-            .SelectMany(it => ActivityOccurrences.Of(it, now))
-            .Where(it => it.Ends > now && !it.IsCancelled);
-        var current = await rows.WithCurrentSeats([.. days.OrderBy(it => it.Starts)], cancellation);
-        return current.RemoveAll(it => it.Activity!.Pools.All(pool => pool.Taken + pool.Offered + pool.Waiting == 0));
+        List<AffectedActivity> all = [];
+        foreach (var id in await watched.Activities(change, cancellation))
+        {
+            all.Add(await GrainFactory.Activity(id).PreviewFollow(by, change, cancellation));
+        }
+
+        return [.. all.Where(it => !it.Participants.IsEmpty).OrderBy(it => it.Activity?.Dated)];
     }
 
     /// <summary>All activities of a centre that people expect to take place.</summary>

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Agendas;
@@ -36,6 +37,21 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
     public Task CatchUp(CancellationToken cancellation) => Poll(cancellation);
 
+    public async Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation)
+    {
+        if (!by.MayEditFor(planned.Centre) || planned.Profile is not { } profile)
+        {
+            return;
+        }
+
+        // An earlier move must not pass as a part of this correction.
+        await Poll(cancellation);
+        var houses = await rows.Stored(WatchedRows.Centre, [planned.Centre.Value], cancellation);
+        var before = houses is [var house] ? Read(house.Facts) : null;
+        var digest = isCorrection ? Digest(before, profile.Place, profile.Contact?.Address) : "";
+        await rows.Save([new(WatchedRows.Correction, planned.Centre.Value, Facts: digest)], cancellation);
+    }
+
     protected override async Task Poll(CancellationToken cancellation)
     {
         _isAsked = true;
@@ -52,6 +68,10 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     }
 
     private static WatchedFacts? Read(string json) => json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
+
+    /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
+    private static string Digest(WatchedFacts? before, string? town, string? address) =>
+        WrittenText.Hash(before?.Address ?? "", $"{town}\n{address}");
 
     private async Task Pass(CancellationToken cancellation)
     {
@@ -134,7 +154,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         var before = Read(row.Facts);
         var after = Read(facts);
         OfferingId? offering = row.Resource == WatchedRows.Offering ? new(row.Id) : null;
-        WatchedChange change = new((after ?? before)!.Centre, offering, before, after);
+        var corrections = await rows.Stored(WatchedRows.Correction, [row.Id], cancellation);
+        var isCorrection = corrections.Any(it => it.Facts == Digest(before, after?.Town, after?.Address));
+        WatchedChange change = new((after ?? before)!.Centre, offering, before, after, isCorrection);
         var activities = await rows.Activities(change, cancellation);
         var offerings = await rows.Offerings(change, cancellation);
         if (activities.Length + offerings.Length > 0)

@@ -53,9 +53,20 @@ internal static class ScheduleComparison
             return IsKnown(before) && IsKnown(after);
         }
 
-        return before is { Place.House: not null, Host: { Address: { } address } earlier }
-            && after.Host is { Address: not null } later
-            && !Premises.HasAddress(later, address, earlier.Place);
+        if (before is not { Place.House: not null, Host: { } earlier } || after.Host is not { } later)
+        {
+            return false;
+        }
+
+        if (earlier.Address is not null && later.Address is not null)
+        {
+            return !Premises.HasAddress(later, earlier.Address, earlier.Place);
+        }
+
+        // A centre can move in two steps, by removing its address first.
+        var hasNewAddress = after.Place.Address is not null;
+        var hasOtherTown = later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
+        return hasNewAddress || hasOtherTown;
 
         static bool IsKnown(PlacedActivity it) => it.Place.House is not null || it.View.Profile.Location is not null;
     }

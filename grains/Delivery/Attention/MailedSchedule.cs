@@ -19,13 +19,18 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
     /// <summary>0 if the next day is today, and 1 if it is tomorrow.</summary>
     public int DaysAhead => Next.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
 
-    /// <summary>The end of the next day, the days after it, and which of them are in doubt.</summary>
+    /// <summary>The end of the next day, the days after it, those that were dropped, and those in doubt.</summary>
     public IEnumerable<string> Lines(Phrases say)
     {
         yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.Time(Next.Ends, say)}";
         foreach (var day in Days.Where(it => it.Starts > Next.Starts))
         {
             yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.Time(day.Starts, say)}";
+        }
+
+        foreach (var date in (Activity.History?.Dropped ?? []).Where(it => it.Ends > Now))
+        {
+            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {MailDates.Time(date.Starts, say)}";
         }
 
         foreach (var day in Days.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))

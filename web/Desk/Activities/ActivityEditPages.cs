@@ -131,7 +131,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
 
         var saved = activity is null ? await Propose(edit, profile, programme ?? [], cancellation)
             : await grains.Activity(activity.Id).Change(request.Command(), edit.Expected, ChangeIn(edit, activity, profile, programme), cancellation);
-        if (saved.Succeeded && request.Has(AffectedPeople.Answer))
+        if (saved.Succeeded && request.Has(ChangeQuestion.Answer))
         {
             return await AfterTelling(request, saved.Value.Id, cancellation);
         }
@@ -143,14 +143,13 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     private async Task<DeskResponse?> AskBeforeTelling(Edit edit, ActivityView activity, ActivityChange change, CancellationToken cancellation)
     {
         var request = edit.Request;
-        if (request.Has(AffectedPeople.Answer) || !request.At.Conflicts.IsEmpty)
+        if (!ChangeQuestion.IsDue(request))
         {
             return null;
         }
 
         var affected = await grains.Activity(activity.Id).AffectedBy(request.By, change, cancellation);
-        return affected.IsEmpty ? null
-            : await renderer.Desk<AffectedPeoplePage>(request.At, await AffectedPeople.Of(request, activity, affected, cancellation));
+        return await ChangeQuestion.Ask(renderer, request, [new(activity, affected)], cancellation);
     }
 
     private async Task<Outcome<ActivityView>> Propose(
@@ -195,7 +194,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             ErasesEarlier = request.ErasesEarlier,
             SignUpUntil = HoursForm.Day(request.Line("frist")),
             RemovesSignUpUntil = request.Line("frist").Length == 0,
-            IsPlaceCorrection = request.Text(AffectedPeople.Answer) == AffectedPeople.Correction,
+            IsPlaceCorrection = ChangeQuestion.IsCorrection(request),
             PictureAlt = edit.PictureAlt,
             Welcome = request.Line("mottak", NewActivityLimits.Welcome),
             CertificateAfter = request.Number("bevis") != activity.CertificateAfter ? request.Number("bevis") ?? 0 : null,

@@ -6,25 +6,20 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The participants whom a change would touch, by how they hear of it.</summary>
-/// <param name="Activity">The activity before the change.</param>
+/// <param name="Activity">The activity before the change; null if the caller may not know which it is.</param>
 /// <param name="Affected">All of them. The other lists are empty if the caller may not see names just now.</param>
 /// <param name="Mailed">Those who get an e-mail.</param>
 /// <param name="ToRing">The others.</param>
 /// <param name="HasMail">False if the installation sends no e-mail.</param>
 public sealed record AffectedPeople(
-    ActivityView Activity, ImmutableArray<AffectedParticipant> Affected, ImmutableArray<RegistrationView> Mailed,
+    ActivityView? Activity, ImmutableArray<AffectedParticipant> Affected, ImmutableArray<RegistrationView> Mailed,
     ImmutableArray<RegistrationView> ToRing, bool HasMail)
 {
-    /// <summary>The name of the buttons that answer whether to tell them, and the value that marks a correction.</summary>
-    internal const string Answer = "varsle", Correction = "retting";
-
-    internal ScheduleAspects Aspects => Affected.Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
-
     internal static async Task<AffectedPeople> Of(
-        DeskRequest request, ActivityView activity, ImmutableArray<AffectedParticipant> affected, CancellationToken cancellation)
+        DeskRequest request, ActivityView? activity, ImmutableArray<AffectedParticipant> affected, CancellationToken cancellation)
     {
         var grains = request.At.Grains;
-        var all = (await grains.Activity(activity.Id).AllRegistrations(request.By, cancellation)).OrEmpty();
+        var all = activity is null ? [] : (await grains.Activity(activity.Id).AllRegistrations(request.By, cancellation)).OrEmpty();
         RegistrationView[] people = [.. all.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
         var undelivered = await grains.Undelivered(people, cancellation);

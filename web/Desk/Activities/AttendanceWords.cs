@@ -124,9 +124,9 @@ internal static class AttendanceWords
         public string CorrectPerson => words["Rett", "Rett", "Correct"];
         public string ErasePerson => words["Slett", "Slett", "Erase"];
         public string ErasingParticipantMeans => words[
-            "Alt dere har om personen her, blir borte for godt. Har ikke aktiviteten begynt, går plassen til den neste på ventelista.",
-            "Alt de har om personen her, blir borte for godt. Har ikkje aktiviteten byrja, går plassen til den neste på ventelista.",
-            "Everything you have about this person here is erased for good. If the activity has not started, the seat goes to the next on the waiting list."];
+            "Alt dere har om personen her, blir borte for godt. Er det dager igjen, går plassen til den neste på ventelista.",
+            "Alt de har om personen her, blir borte for godt. Er det dagar att, går plassen til den neste på ventelista.",
+            "Everything you have about this person here is erased for good. If days remain, the seat goes to the next on the waiting list."];
         public string FromBefore => words[
             "Meldte seg på før dere ble med og arrangerte. Dere ser navnet den dagen aktiviteten er.",
             "Melde seg på før de vart med og arrangerte. De ser namnet den dagen aktiviteten er.",

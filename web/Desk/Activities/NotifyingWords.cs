@@ -46,19 +46,30 @@ internal static class NotifyingWords
             "This sign-up used to count as a repeat, and now counts on its own. Tell them whether they have a seat or are waiting."];
         public string HasBeenTold => words["Har fått beskjed", "Har fått beskjed", "Has been told"];
         public string EntryStays => words["Avklart, den skal stå", "Avklart, ho skal stå", "Settled, it stays"];
-        public string PeopleCountOnThese => words["Dager med påmeldte", "Dagar med påmelde", "Days with sign-ups"];
-        public string TheyAreToldOfHouse => words[
-            "Stenger dere en av disse dagene, eller flytter senteret, får de påmeldte e-post. Arrangøren får i oppgave å ringe resten.",
-            "Stengjer de ein av desse dagane, eller flyttar senteret, får dei påmelde e-post. Arrangøren får i oppgåve å ringje resten.",
-            "If you close on one of these days, or the centre moves, those who signed up get an e-mail. The organiser gets a task to ring the rest."];
-        public string TheyAreToldOfOffering => words[
-            "Avlyser dere en av disse dagene her, får de påmeldte beskjed om å ringe først. Avlys aktiviteten også.",
-            "Avlyser de ein av desse dagane her, får dei påmelde beskjed om å ringje først. Avlys aktiviteten òg.",
-            "If you cancel one of these days here, those who signed up are told to ring first. Cancel the activity too."];
+        public string ActivityOfOthers => words[
+            "En aktivitet som andre arrangerer hos dere",
+            "Ein aktivitet som andre arrangerer hos dykk",
+            "An activity that others organise at your centre"];
+        public string OrganiserRingsTheRest => words[
+            "Arrangøren får i oppgave å ringe dem som ikke får e-post.",
+            "Arrangøren får i oppgåve å ringje dei som ikkje får e-post.",
+            "The organiser gets a task to ring those who get no e-mail."];
+        public string ActivityIsNotCancelled => words[
+            "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
+            "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
+            "On a closed or cancelled day, we ask those who signed up to ring first. If the activity is off, its organiser must cancel it too."];
         public string NewEnd => words[
             "Ny slutt, hvis den endres",
             "Ny slutt, om han blir endra",
             "The new end, if it changes"];
+        public string NewEndOfCourse => words[
+            "Ny slutt for hele kurset. Dager etter den utgår",
+            "Ny slutt for heile kurset. Dagar etter han går ut",
+            "The new end of the whole course. Days after it are dropped"];
+        public string HowToAddADay => words[
+            $"Trenger dere en ekstra dag, eller lengre dager? Sett slutten sent nok her, og endre programmet under «{words.CorrectActivity}».",
+            $"Treng de ein ekstra dag, eller lengre dagar? Set slutten seint nok her, og endre programmet under «{words.CorrectActivity}».",
+            $"Do you need an extra day, or longer days? Set a late enough end here, and change the programme under ‘{words.CorrectActivity}’."];
         public string NewTimeOfNextDay => words[
             "Nytt tidspunkt for neste dag. Dagene etter flytter med",
             "Nytt tidspunkt for neste dag. Dagane etter flyttar med",

@@ -1,9 +1,12 @@
+using NetworkBackend.Agendas;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Centres;
 
@@ -30,11 +33,14 @@ internal sealed class CentreForm : Form
         return form;
     }
 
+    public static DeskHandler Saves(FormEditor editor, PageRenderer renderer) => editor.Saves<ProfilePage, CentreModel>(
+        ProfilePages.Load, (edit, model, cancellation) => Write(renderer, edit, model, cancellation));
+
     /// <summary>
     /// Saves the profile, then the week. If the second step fails, the form stays open, and sending it again changes
     /// nothing twice. A new number moves the version of the hours, so <see cref="FormEditor"/> then makes a second attempt.
     /// </summary>
-    public static async Task<Outcome<DeskResponse>> Write(Edit edit, CentreModel model, CancellationToken cancellation)
+    private static async Task<Outcome<DeskResponse>> Write(PageRenderer renderer, Edit edit, CentreModel model, CancellationToken cancellation)
     {
         var request = edit.Request;
         var today = request.At.Site.Today;
@@ -44,6 +50,17 @@ internal sealed class CentreForm : Form
         if ((hasWeek ? model.Hours.Week(request, today) : stored.Week) is not { } week)
         {
             return DeskWords.Unreadable(request.At.Words.NoSuchTime);
+        }
+
+        PlannedChange planned = new(model.Centre.Id, Times: week, Profile: hasProfile ? model.Profile.Bind(request) : null);
+        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
+        if (request.Has(ChangeQuestion.Answer))
+        {
+            await request.At.Grains.HouseWatch.MarkCorrection(request.By, planned, ChangeQuestion.IsCorrection(request), cancellation);
         }
 
         var hours = (hasWeek ? model.Week.Bind(request) : stored) with { Week = week };

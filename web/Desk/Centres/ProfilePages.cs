@@ -38,7 +38,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
     public ImmutableArray<DeskPage> Pages =>
     [
         new("profilePage", "GET", "/desk/{organisation}/senteret", Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),
-        new("saveProfile", "POST", "/desk/{organisation}/senteret", Role.Editor, editor.Saves<ProfilePage, CentreModel>(Load, CentreForm.Write)),
+        new("saveProfile", "POST", "/desk/{organisation}/senteret", Role.Editor, CentreForm.Saves(editor, renderer)),
     ];
 
     public static async Task<CentreModel?> Load(DeskRequest request, CancellationToken cancellation)

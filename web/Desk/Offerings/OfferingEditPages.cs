@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -11,6 +13,7 @@ using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Updates;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
+using NetworkBackend.Weekly;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Offerings;
@@ -103,14 +106,29 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var offering = grains.Offering(saved.Id);
         var isOwn = saved.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
         var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
+        WeeklyException date = answer switch
+        {
+            "angre" or "vanlig" => new(day, null, [], AsUsual: true),
+            _ when time is null => new(day, null, [], Reason: reason),
+            _ => new(day, null, [time], Reason: reason, DespiteClosing: goesOn),
+        };
+        PlannedChange planned = answer switch
+        {
+            "likevel" => new(saved.Owner, saved.Id, GoesOn: day),
+            "angre" when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
+            _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
+        };
+        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var done = await (answer switch
         {
             "likevel" => offering.GoOn(it.Command(), [day], goesOn: true, cancellation),
             "angre" when isOwn => offering.RestoreDate(it.Command(), day, cancellation),
-            "angre" or "vanlig" => offering.ChangeDate(it.Command(), new(day, null, [], AsUsual: true), cancellation),
-            _ when time is null => offering.ChangeDate(it.Command(), new(day, null, [], Reason: reason), cancellation),
-            _ when it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
-            _ => offering.ChangeDate(it.Command(), new(day, null, [time], Reason: reason, DespiteClosing: goesOn), cancellation),
+            _ when time is not null && it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
+            _ => offering.ChangeDate(it.Command(), date, cancellation),
         });
         if (!done.Succeeded)
         {
@@ -157,6 +175,18 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             "avslutt" => (OfferingState.Ended, "tilbud-avsluttet"),
             _ => (saved.State, "lagret"),
         };
+        if (it.Has(PersonalDataQuestion.Correct))
+        {
+            return DeskResponse.To($"{it.At.Home}/{Path}/{saved.Id}");
+        }
+
+        // Activities follow the dates only of a published offering.
+        PlannedChange planned = new(saved.Owner, saved.Id, to == OfferingState.Published ? null : WeeklyTimes.None);
+        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var moved = it.Button == "slett" ? await grains.Offering(saved.Id).Redact(it.Command(), it.At.Words.ErasedByCentre, cancellation)
             : await grains.Offering(saved.Id).Move(it.Command(), to, cancellation);
         return !moved.Succeeded ? await Show(it.With(moved.Refusal), cancellation) : to == OfferingState.Ended ? ToList(it, done) : ToPage(it, done);

@@ -50,9 +50,9 @@ internal static class HoursHelp
                     $"Tilbod på senteret blir avlyste. For tilbod andre stader ber vi folk ringje først. Trykk på **{words.GoesOnAnyway}** om dei går som vanleg.",
                     $"Offerings at the centre are cancelled. For those elsewhere, we ask people to ring first. Press **{words.GoesOnAnyway}** if they run as usual."],
                 words[
-                    "Aktiviteter må dere avlyse eller flytte selv, så deltakerne får beskjed.",
-                    "Aktivitetar må de avlyse eller flytte sjølve, så deltakarane får beskjed.",
-                    "You need to cancel or move activities yourselves, so that the participants are told."]),
+                    "Er noen påmeldt en aktivitet i huset, ser du hvem før du lagrer. Vi ber dem ringe først. Aktiviteten må dere avlyse eller flytte selv.",
+                    "Er nokon påmeld ein aktivitet i huset, ser du kven før du lagrar. Vi ber dei ringje først. Aktiviteten må de avlyse eller flytte sjølve.",
+                    "If people have signed up for an activity there, you see who before you save. We ask them to ring first. Cancel or move it yourselves."]),
         ];
     }
 }

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Centres;
 using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
@@ -20,7 +22,7 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hoursPage", "GET", "/desk/{organisation}/apningstider", Role.Reader, Show),
-        new("saveHours", "POST", "/desk/{organisation}/apningstider", Role.Editor, editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, CentreForm.Write)),
+        new("saveHours", "POST", "/desk/{organisation}/apningstider", Role.Editor, CentreForm.Saves(editor, renderer)),
         new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
             { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = ["stengt", "vanlig", "tider"] },
         new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
@@ -47,7 +49,13 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             return await Show(it.With(error), cancellation);
         }
 
-        var saved = await grains.Hours(it.Organisation).AddException(it.Command(), exception, it.Choice(OtherDaysForm.Others, Overlap.Ask), cancellation);
+        PlannedChange planned = new(it.Organisation, Added: exception, Overlap: it.Choice(OtherDaysForm.Others, Overlap.Ask));
+        if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
+        var saved = await grains.Hours(it.Organisation).AddException(it.Command(), exception, planned.Overlap, cancellation);
         return saved.Succeeded ? await AfterSaving(it, exception, cancellation) : await Show(it, saved.Refusal, cancellation);
     }
 
@@ -62,6 +70,12 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     private async Task<Outcome<DeskResponse>> ChangeException(Edit edit, CentreModel model, CancellationToken cancellation)
     {
         var changed = model.Hours.Hours with { Week = OtherDaysForm.Changed(edit.Request, model.Hours.Hours.Week), Telephone = null, Address = null };
+        PlannedChange planned = new(model.Centre.Id, Times: changed.Week);
+        if (await ChangeQuestion.Ask(renderer, edit.Request, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var saved = await grains.Hours(model.Centre.Id).Put(edit.Command, changed, cancellation);
         return saved.Select(_ => DeskResponse.To($"{edit.Request.At.Home}/{Path}", "lagret"));
     }

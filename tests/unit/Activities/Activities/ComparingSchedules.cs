@@ -1,6 +1,8 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 using static NetworkBackend.Tests.Activities.Example;
 
@@ -50,6 +52,34 @@ public class ComparingSchedules
             Assert.Equal(place, activity.After(followed).Facts!.Profile.Place);
             Assert.Equal(told, Told(followed).Count());
         });
+    }
+
+    [Theory]
+    [InlineData("Storgata 12", "Storgt. 12", "Hamar", false, 0), InlineData("Strogata 12", "Storgata 12", "Hamar", true, 0)]
+    [InlineData(null, "Nyveien 5", "Hamar", false, 1), InlineData(null, null, "Elverum", false, 1)]
+    public void raises_the_sequence_with_each_address_and_tells_only_of_a_move(string? from, string? to, string town, bool isCorrection, int told)
+    {
+        var inHouse = open.After(Edit(open, ActivityChange.None with { Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) } }));
+        WatchedChange change = new(Kbt, Offering: null, house with { Address = from }, house with { Address = to, Town = town }, isCorrection);
+
+        var followed = inHouse.Follow(change, surroundings, Noon);
+
+        Assert.Equal(told, Told(followed).Count());
+        Assert.Equal(inHouse.Sequence + 1, inHouse.After(followed).Sequence);
+    }
+
+    [Fact]
+    public void tells_a_member_that_co_organises_which_stays_when_it_accepts_again()
+    {
+        OrganisationId member = new("kommunen");
+        var joint = open.With(new MembersInvited([member])).With(new MemberAnswered(member, ConsentState.Accepted, Noon));
+        var moved = joint.After(Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } }));
+        var seen = moved.After(moved.AsMember(moved.Accept(Editor(member), member), member, Noon));
+
+        Assert.Contains(member, moved.Unaware);
+        Assert.Contains(member, joint.Reshaped(To(ActivityShape.Cancelled), Noon).Unaware);
+        Assert.DoesNotContain(member, seen.Unaware);
+        Assert.Contains(member, seen.NamedOrganisers);
     }
 
     [Theory, InlineData(15, 2), InlineData(16, 0)]

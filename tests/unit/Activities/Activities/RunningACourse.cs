@@ -53,13 +53,35 @@ public class RunningACourse
     }
 
     [Fact]
-    public void moves_and_drops_single_days_and_shows_feeds_the_dropped_one()
+    public void moves_and_drops_single_days_and_shows_feeds_the_former_dates()
     {
         var changed = course.Reshaped(same with { Days = [Move(7, 9), Move(21, null)] }, monday);
 
         Assert.Equal([0, 9, 14], Days(changed));
         Assert.Equal(Ends.AddDays(14), changed.Times.Ends);
-        Assert.Equal("act-aaaaaaaa-20260922", Assert.Single(ActivityOccurrences.Dropped(Placed(changed), monday)).Id);
+        Assert.Equal(["act-aaaaaaaa-20260922", "act-aaaaaaaa-20261006"], ActivityOccurrences.Dropped(Placed(changed), monday).Select(it => it.Id));
+    }
+
+    [Theory]
+    [InlineData(21, -1, 21, -1), InlineData(21, 1, 21, 1), InlineData(14, 0, 14, 0), InlineData(10, 0, 7, 0), InlineData(28, 0, 21, 0)]
+    public void ends_its_last_day_by_the_new_end(int day, int hours, int lastDay, int lastHours)
+    {
+        var changed = course.Reshaped(same with { Ends = new(Ends.AddDays(day).AddHours(hours), null) }, monday);
+
+        Assert.Equal(Ends.AddDays(lastDay).AddHours(lastHours), Placed(changed).Ends);
+    }
+
+    [Fact]
+    public void cannot_end_before_now() =>
+        Assert.Equal("shape.needs_date", Word(course.Reshape(same with { Ends = new(Ends, null) }, Starts.AddDays(8))));
+
+    [Theory, InlineData(0), InlineData(7), InlineData(21)]
+    public void keeps_any_dropped_day_as_cancelled(int day)
+    {
+        var changed = Propose(plan).Reshaped(same with { Days = [Move(day, null)] }, Noon);
+
+        var dropped = Assert.Single(ActivityOccurrences.Dropped(Placed(changed), Noon));
+        Assert.Equal((first.AddDays(day), true), (dropped.Day, dropped.IsCancelled));
     }
 
     [Theory]

@@ -1,0 +1,50 @@
+using NetworkBackend.Offerings;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Works out what activities would hear of a change that is not saved yet. Pure.</summary>
+internal static class PlannedChanges
+{
+    /// <summary>Null if nothing depends on the house or the offering, or if saving will be refused.</summary>
+    public static WatchedChange? Resolve(PlannedChange planned, AgendaSources sources, DateOnly today)
+    {
+        if (Current(planned, sources) is not { } before)
+        {
+            return null;
+        }
+
+        var times = planned.Times ?? before.Times ?? WeeklyTimes.None;
+        var changed = planned switch
+        {
+            { Added: { } added } => times.Add(added, planned.Overlap, today).Value,
+            { GoesOn: { } day } => times.GoingOn(day, goesOn: true),
+            _ => times,
+        };
+        if (changed is null || changed.Error() is not null)
+        {
+            return null;
+        }
+
+        var after = before with { Times = changed };
+        if (planned.Profile is { } profile)
+        {
+            after = after with { Town = profile.Place, Region = profile.Region, Address = profile.Contact?.Address };
+        }
+
+        return new(planned.Centre, planned.Offering, before, after);
+    }
+
+    /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>
+    private static WatchedFacts? Current(PlannedChange planned, AgendaSources sources)
+    {
+        if (planned.Offering is { } id)
+        {
+            var offering = sources.OfferingsOf[planned.Centre].FirstOrDefault(it => it.View.Id == id);
+            return offering is null ? null : new(planned.Centre, offering.View.Facts.Times);
+        }
+
+        var house = sources.Houses.GetValueOrDefault(planned.Centre);
+        return house is null ? null : Watching.FactsOf(house) with { Times = house.Hours?.Week };
+    }
+}

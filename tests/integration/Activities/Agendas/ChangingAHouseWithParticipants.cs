@@ -1,0 +1,78 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>Ola has signed up for a course in a centre's house on Tuesday 3 March 2099.</summary>
+[Collection("site")]
+public class ChangingAHouseWithParticipants(RunningGateway gateway)
+{
+    private const string Question = "Endringen gjelder folk som er påmeldt (1)", Tell = "Lagre og gi beskjed";
+
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Fact]
+    public async Task asks_before_a_move_and_tells_nobody_of_a_correction()
+    {
+        var centre = await House();
+        var link = await SignUp(centre, centre);
+        using var staff = await Visitor.For(gateway, centre);
+
+        await staff.Open($"/desk/{centre}/senteret");
+        await staff.Press("Lagre", ("adresse", "Storgata 1, 2317 Hamar"));
+        Assert.Contains("Ola Hansen", staff.Text, StringComparison.Ordinal);
+        Assert.Contains("Strogata", await gateway.Behind(link), StringComparison.Ordinal);
+
+        await staff.Press("Samme sted, bare rettet");
+        Assert.DoesNotMatch("Strogata|Endret etter", await gateway.Behind(link));
+
+        await staff.Press("Lagre", ("adresse", "Nyveien 5, 2317 Hamar"));
+        await staff.Press(Tell);
+        Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(link), StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task asks_before_closing_on_that_day_and_names_no_guest_of_others(bool isListed)
+    {
+        var centre = await House();
+        var link = await SignUp(await gateway.Centre(), centre, isListed);
+        using var staff = await Visitor.For(gateway, centre);
+
+        await staff.Open($"/desk/{centre}/apningstider");
+        await staff.Press("Stengt", ("dag-fra", "2099-03-04"));
+        Assert.DoesNotContain(Question, staff.Text, StringComparison.Ordinal);
+
+        await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
+        Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Ola Hansen", staff.Text, StringComparison.Ordinal);
+        Assert.Equal(isListed, staff.Text.Contains("Malekurs", StringComparison.Ordinal));
+
+        await staff.Press(Tell);
+        Assert.Contains("Senteret er stengt", await gateway.Behind(link), StringComparison.Ordinal);
+    }
+
+    private async Task<string> House()
+    {
+        var centre = await gateway.Centre();
+        var hours = new { visits = "walk-in", address = "Strogata 1, 2317 Hamar" };
+        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
+        await gateway.Services.GetRequiredService<IGrainFactory>().HouseWatch.CatchUp(default);
+        return centre;
+    }
+
+    private async Task<string> SignUp(string owner, string centre, bool listed = true)
+    {
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner, listed, kind = "course", title = "Malekurs", format = "physical", location = new { kind = "house", centre },
+            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
+        });
+        var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
+        (await gateway.Operator.Post($"{path}/confirm", null, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{path}/open", null, anyVersion)).IsStatus(200);
+        using var ola = await gateway.SignUp(path, "Ola Hansen", "912 34 567");
+        return ola.Link();
+    }
+}
