@@ -30,12 +30,13 @@ internal static class Amendment
         var offset = 0;
         foreach (var part in Merge.Of(basedOn, mine, theirs).Parts)
         {
-            if (part.Kind == PartKind.Conflict)
+            var both = part is { Kind: PartKind.Conflict, Base: "" } ? InOrder(current.AsSpan(..offset), part) : null;
+            if (part.Kind == PartKind.Conflict && both is null)
             {
                 conflict ??= new(part.Base, part.Theirs, offset);
             }
 
-            text.Append(part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine);
+            text.Append(both ?? (part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine));
             offset += part.Theirs.Length;
         }
 
@@ -54,6 +55,22 @@ internal static class Amendment
         var (from, to) = (changes[0].From, changes[^1].To);
         return new(from, to, Replacements.Apply(before, from, to, changes));
     }
+
+    /// <summary>
+    /// Two insertions at one place, if one is a new sentence and the other begins the sentence after it; else null.
+    /// </summary>
+    private static string? InOrder(ReadOnlySpan<char> before, MergePart insertions)
+    {
+        var isMineWhole = EndsASentence(insertions.Mine);
+        if (!EndsASentence(before) || isMineWhole == EndsASentence(insertions.Theirs))
+        {
+            return null;
+        }
+
+        return isMineWhole ? insertions.Mine + insertions.Theirs : insertions.Theirs + insertions.Mine;
+    }
+
+    private static bool EndsASentence(ReadOnlySpan<char> text) => text is [] or [.., '\n'] or [.., '.' or '!' or '?', ' '];
 
     /// <summary>The amendment's changes without what a change beside them has done already.</summary>
     private static IEnumerable<Replacement> Remaining(

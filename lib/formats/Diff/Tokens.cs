@@ -45,7 +45,7 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
         var last = Sort.Single;
         for (var at = 0; at < text.Length; at += StringInfo.GetNextTextElementLength(text, at))
         {
-            var sort = SortAt(text, at);
+            var sort = IsInsideANumber(text, at) ? Sort.Word : SortAt(text, at);
             if (sort == Sort.Single || sort != last)
             {
                 starts.Add(at);
@@ -57,6 +57,16 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
         starts.Add(text.Length);
         return starts;
     }
+
+    /// <summary>"1,5", "10.30", "3-1" and "20 000" are one word each. Merged by their parts, they would become a number that nobody wrote.</summary>
+    private static bool IsInsideANumber(string text, int at) =>
+        at > 0 && at + 1 < text.Length
+        && text[at] is ',' or '.' or ':' or '/' or '-' or '–' or ' ' or '\u00A0' or '\u202F'
+        && char.IsAsciiDigit(text[at - 1])
+        && char.IsAsciiDigit(text[at + 1])
+        && (text[at] != ' ' || IsGroupOfThree(text.AsSpan(at + 1)));
+
+    private static bool IsGroupOfThree(ReadOnlySpan<char> rest) => rest.Length - rest.TrimStart("0123456789").Length == 3;
 
     /// <summary>A line break is a token of its own, so that empty lines are compared one by one.</summary>
     private static Sort SortAt(string text, int at) =>

@@ -15,6 +15,8 @@ public class MergingAnAmendment
     [InlineData("mer tid nå", "mer tid og ro nå", "mer hjelp og ro nå", "mer hjelp og ro nå")]
     [InlineData("- bolig\n- tvang\n- lønn", "- hjem\n- tvang\n- jobb", "- bolig\n- frihet\n- lønn", "- hjem\n- frihet\n- jobb")]
     [InlineData("Ja 😀 og nei", "Ja 😁 og nei", "Ja 😀 og tja", "Ja 😁 og tja")]
+    [InlineData("Ja. NAV vet.", "Ja. Vi ber. NAV vet.", "Ja. Også NAV vet.", "Ja. Vi ber. Også NAV vet.")]
+    [InlineData("Ja. NAV vet.", "Ja. Også NAV vet.", "Ja. Vi ber. NAV vet.", "Ja. Vi ber. Også NAV vet.")]
     public void keeps_both_changes_once(string basedOn, string proposed, string current, string expected) =>
         Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, proposed, current));
 
@@ -23,6 +25,9 @@ public class MergingAnAmendment
     [InlineData("Gi oss 20 dager.", "Gi oss 30 dager.", "Gi oss 25 dager.", "20", "25")]
     [InlineData("En. To ord. Tre.", "En. To tall. Tre.", "En. Tre.", "To ord. ", "")]
     [InlineData("mer tid", "mer god tid", "mer fri tid", "", "fri ")]
+    [InlineData("Gi 1,5 mill.", "Gi 2,5 mill.", "Gi 1,8 mill.", "1,5", "1,8")]
+    [InlineData("Gi 20 000 kr.", "Gi 30 000 kr.", "Gi 20 500 kr.", "20 000", "20 500")]
+    [InlineData("Se § 3-1.", "Se § 4-1.", "Se § 3-2.", "3-1", "3-2")]
     public void collides_on_the_same_words(string basedOn, string proposed, string current, string wanted, string now)
     {
         var merged = Amendment.MergeInto(basedOn, proposed, current);
