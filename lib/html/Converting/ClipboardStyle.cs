@@ -19,6 +19,7 @@ internal static partial class ClipboardStyle
 
         ListLabels.Apply(body);
         MakeLists(body);
+        ListLabels.IndentLevels(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
         {
             var weight = Weight().Match(element.GetAttribute("style") ?? "").Groups[1].Value.ToLowerInvariant();
@@ -118,7 +119,8 @@ internal static partial class ClipboardStyle
         }
 
         var styles = label.GetAttribute("style") + label.ParentElement?.GetAttribute("style");
-        return only == 'o' || !char.IsAsciiLetterOrDigit(only) || SymbolFont().IsMatch(styles);
+        var canCount = char.IsLetter(only) || char.IsNumber(only);
+        return !canCount || only is 'o' or 'Ø' or 'ü' || SymbolFont().IsMatch(styles);
     }
 
     /// <summary>The node before a paragraph, but for white space.</summary>

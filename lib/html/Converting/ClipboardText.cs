@@ -43,7 +43,7 @@ internal static partial class ClipboardText
 
         // An item that stands alone shows its marker as it is written, and the author saw a full stop.
         exact = BracketMarker().Replace(exact, "$1. ");
-        var links = exact.Replace("\\\n", "\n", StringComparison.Ordinal);
+        var links = BreakBeforeLetter().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
         links = WholeAddress().Replace(Target().Replace(links, "]($1)"), "$1");
         var plain = Letters(block.Plain);
         return new[] { Escape().Replace(links, "$1"), links }.FirstOrDefault(it => Letters(HtmlSanitizer.PlainOfMarkdown(it)) == plain) ?? exact;
@@ -52,11 +52,15 @@ internal static partial class ClipboardText
     /// <summary>The numbers of list items are no part of a block's plain text.</summary>
     private static string Letters(string text) => string.Concat(ItemNumber().Replace(text, "").Where(it => !char.IsWhiteSpace(it)));
 
-    [GeneratedRegex(@"^\s*(?:-|[0-9]{1,9}[.)]) ")]
+    [GeneratedRegex(@"^ *(?:-|[0-9]{1,9}[.)]) ")]
     private static partial Regex Item();
 
     [GeneratedRegex(@"^\s*(?:-|•|[0-9]{1,9}[.)])\s", RegexOptions.Multiline)]
     private static partial Regex ItemNumber();
+
+    /// <summary>Such a break has to be marked, or "b)" would be read as the rest of a wrapped line.</summary>
+    [GeneratedRegex(@"\\\n(?=[ >]*\(?(?:\p{Ll}|[ivx]{2,6})[.)] )")]
+    private static partial Regex BreakBeforeLetter();
 
     [GeneratedRegex("^### ")]
     private static partial Regex Heading();

@@ -120,6 +120,9 @@ internal sealed partial class MarkdownText(Uri? at)
             case "p" or "div" when HtmlStyle.IsHeading(element):
                 Block(element, "### ", depth);
                 break;
+            case "p" when ListLabels.IsInText(element) && _mark is null:
+                Block(element, _prefix + ListLabels.IndentOf(element), depth);
+                break;
             case "pre":
                 Preformatted(element, depth);
                 break;
@@ -209,8 +212,13 @@ internal sealed partial class MarkdownText(Uri? at)
         var (outer, blocksBefore) = (_prefix, _blocks.Count);
         _prefix = _openItems.TryPeek(out var parent) ? parent.Prefix : outer;
         var mark = list.LocalName == "ol" ? _numbers.Of(list, parent.Item, _prefix).Next(item) : "- ";
-        mark = ListLabels.IsInText(item) ? "" : mark;
         string indent = new(' ', mark.Length);
+        if (ListLabels.IsInText(item))
+        {
+            mark = ListLabels.IndentOf(item);
+            indent = "";
+        }
+
         Within(indent, mark, item, depth);
         if (_blocks.Count > blocksBefore && _prefix.Length < Deepest)
         {

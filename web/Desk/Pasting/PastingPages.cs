@@ -31,7 +31,19 @@ internal sealed class PastingPages : IDeskSection
     /// text without its format.
     /// </summary>
     private static DeskResponse Convert(DeskRequest it) =>
-        (it.Form.ContainsKey("tekst") ? it.Text("tekst", Longest) : ClipboardText.Markdown(it.Text("html", Longest))) is { } markdown
+        MarkdownIn(it) is { } markdown
             ? new() { Page = it.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown, MediaType = "text/plain; charset=utf-8" }
             : new() { Page = "", MediaType = "text/plain", Status = StatusCodes.Status422UnprocessableEntity };
+
+    /// <summary>Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.</summary>
+    private static string? MarkdownIn(DeskRequest request)
+    {
+        if (!request.Form.ContainsKey("tekst"))
+        {
+            return ClipboardText.Markdown(request.Text("html", Longest));
+        }
+
+        var text = request.Text("tekst", Longest);
+        return request.Has("limt") ? PlainClipboardText.Markdown(text) : text;
+    }
 }

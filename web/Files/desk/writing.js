@@ -58,7 +58,8 @@ async function paste(event, into, as) {
     run('createLink', address);
   }
   const plain = copied.replace(/^\s*\n|\n\s*$/g, '');
-  if (address || !(html || (as && plain.includes('\n')))) return;
+  const needsServer = html || (as ? plain.includes('\n') : /\n *\d+\)\s/.test(plain)); // Markdown shows "2)" as "2."
+  if (address || !needsServer) return;
   event.preventDefault();
   const field = into instanceof HTMLTextAreaElement ? into : null;
   const now = () => field?.value ?? into.innerHTML;
@@ -66,7 +67,7 @@ async function paste(event, into, as) {
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
   const before = now();
-  const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain }), som: as });
+  const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain, limt: 'ja' }), som: as });
   if (!clean || now() !== before) return; // somebody went on typing
   if (field) field.setSelectionRange(start, field.selectionEnd);
   else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, lengthBefore(into), true));

@@ -13,13 +13,14 @@ public class PastingLabelsOfLists
     [InlineData("1)", "2)"), InlineData("2.1", "2.2"), InlineData("1.1.", "1.2."), InlineData("01.", "02."), InlineData("1", "2")]
     [InlineData("§ 3", "§ 4"), InlineData("Tiltak 1:", "Tiltak 2:"), InlineData("[1]", "[2]"), InlineData("A", "B")]
     [InlineData("3.", "4."), InlineData("3.", "7."), InlineData("1.", "1."), InlineData("n)", "o)")]
+    [InlineData("α", "β"), InlineData("①", "②")]
     public void keeps_those_of_word(string first, string second) =>
         AssertShown(FromWord(first, "bolig") + FromWord(second, "tvang"), $"{first} bolig {second} tvang");
 
     [Fact]
     public void keeps_letters_between_numbers() => AssertShown(
         FromWord("1.", "Krav") + FromWord("a)", "bolig", 2) + FromWord("i.", "nå", 3) + FromWord("b)", "lønn", 2) + FromWord("2.", "Slutt"),
-        "1. Krav a) bolig i. nå b) lønn 2. Slutt");
+        "1. Krav a) bolig \u2003\u2003i. nå b) lønn 2. Slutt");
 
     [Theory]
     [InlineData("<ol type=a start=2><li>x<li>y</ol>", "b. x c. y")]
@@ -33,7 +34,28 @@ public class PastingLabelsOfLists
     [InlineData("<ul style='list-style-type:decimal'><li>x<li>y</ul>", "1. x 2. y")]
     [InlineData("<ol start=5><li><h2>x</h2></ol>", "5. x")]
     [InlineData("<p>1) x</p><p>2) y</p>", "1) x 2) y")]
+    [InlineData("<style>ol.ol1 {list-style-type: upper-roman}</style><ol class=ol1><li>x<li>y</ol>", "I. x II. y")]
+    [InlineData("<style>@list l0:level1 {mso-level-text:\"%1\\)\";}</style><ol type=a><li style='mso-list:l0 level1'>x</ol>", "a) x")]
+    [InlineData("<ol style='list-style:none'><li><span>b</span> x<li><span>c</span> y</ol>", "b x c y")]
+    [InlineData("<ol type=A><li>x<ol><li data-leveltext='%2)'>y<li data-leveltext='%2)'>z</ol><li>æ</ol>", "A. x \u2003\u20031) y \u2003\u20032) z B. æ")]
     public void keeps_those_of_pages_and_online_editors(string html, string expected) => AssertShown(html, expected);
+
+    [Theory]
+    [InlineData("1) x\n2) y", "1) x 2) y")]
+    [InlineData("Krav:\r\n1)\tx\r\n\r\n2)\ty", "Krav: 1) x 2) y")]
+    [InlineData("1. x\n   1) y\n   2) z\n2. æ", "1. x 1) y 2) z 2. æ")]
+    [InlineData("a) x\n    i. y\nb) z", "a) x \u2003\u2003i. y b) z")]
+    public void keeps_those_of_plain_text(string text, string expected) =>
+        AssertShown(HtmlSanitizer.OfMarkdown(PlainClipboardText.Markdown(text)), expected);
+
+    [Fact]
+    public void does_not_join_long_items_as_if_they_were_wrapped()
+    {
+        const string Line = "kommunen skal sørge for at alle som trenger det, får en egen bolig";
+        string[] pasted = [PlainClipboardText.Markdown($"a) {Line}\nb) {Line}"), ClipboardText.Markdown($"a) {Line}<br>b) {Line}")!];
+
+        Assert.All(pasted, it => Assert.Matches(@">\s*b\) ", HtmlSanitizer.OfMarkdown(it)));
+    }
 
     private static string FromWord(string label, string text, int level = 1) =>
         $"<p style='mso-list:l0 level{level} lfo1'><span style='mso-list:\nIgnore'>{label}<span>&nbsp; </span></span>{text}</p>";

@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Html.Converting;
+
+/// <summary>Keeps the labels of lists that were copied without any format, as from a PDF or on a phone.</summary>
+internal static partial class PlainClipboardText
+{
+    /// <summary>The text, with a paragraph for each item whose label Markdown lacks. All other lines stay as they are.</summary>
+    public static string Markdown(string text)
+    {
+        var lines = text.ReplaceLineEndings("\n").Split('\n');
+        var hasCode = text.Contains("```", StringComparison.Ordinal);
+        if (hasCode || lines.Count(it => Item().IsMatch(it)) < 2)
+        {
+            return text;
+        }
+
+        List<string> written = [];
+        Stack<string> margins = new();
+        foreach (var line in lines)
+        {
+            var item = Item().Match(line);
+            if (item.Success && written is [.., { Length: > 0 }])
+            {
+                written.Add("");
+            }
+
+            written.Add(item.Success ? Paragraph(item, margins) : line);
+        }
+
+        return string.Join('\n', written);
+    }
+
+    /// <param name="item">A line with a label.</param>
+    /// <param name="margins">The white space before the items above it.</param>
+    private static string Paragraph(Match item, Stack<string> margins)
+    {
+        var margin = item.Groups["margin"].Value;
+        while (margins.TryPeek(out var above) && above.Length >= margin.Length)
+        {
+            margins.Pop();
+        }
+
+        margins.Push(margin);
+
+        // The outermost margin stays, because it can place the item within one of Markdown's own.
+        var indent = margins.Last() + ListLabels.Indent(margins.Count - 1);
+        return $"{indent}{MarkdownSyntax.Line(item.Groups["label"].Value)} {item.Groups["text"].Value}";
+    }
+
+    [GeneratedRegex(@"^(?<margin>\s{0,60})(?<label>\(?(?:[0-9]{1,4}|\p{L}|[ivxIVX]{2,6})\)|(?:\p{Ll}|[ivx]{2,6})\.)\s+(?<text>\S.*)")]
+    private static partial Regex Item();
+}
