@@ -12,6 +12,7 @@ internal static class JointTextWords
     extension(SiteWords words)
     {
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
+        public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
         public string DeadlineToTakePart => words[
             "Frist for å be om å delta",

@@ -9,8 +9,9 @@ internal static class JointTextApiRules
         submitted, only its parties and operators find it; before its response is begun, that is its owner. The change log,
         webhooks and exports never have it, but they have the update that announces it.
 
-        The `deadline` of an `oral-hearing` is for asking to take part. If `heldAt` is later, the schedule counts back from
-        that time, and the consultation closes then.
+        The `deadline` of an `oral-hearing` is for asking to take part. If there is none, send the time of the hearing
+        as the deadline, and it moves with `heldAt`. The schedule counts back from `heldAt`, and the consultation closes
+        then. Notes that are `ready` can still be submitted afterwards.
         """);
 
     public static ApiRule Adding => new([ConsultationOperations.AddParty], """

@@ -2,7 +2,7 @@ using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>How the parties of a joint text changed.</summary>
+/// <summary>What the parties of a joint text are told of.</summary>
 public enum PartyChangeKind
 {
     /// <summary>The lead added a party.</summary>
@@ -13,10 +13,16 @@ public enum PartyChangeKind
 
     /// <summary>A party became the lead.</summary>
     Leads,
+
+    /// <summary>The abandoned text was reopened.</summary>
+    Resumed,
+
+    /// <summary>The oral hearing got a new time.</summary>
+    HearingMoved,
 }
 
-/// <summary>A change of the parties of a joint text.</summary>
+/// <summary>A change that the parties of a joint text are told of.</summary>
 /// <param name="Kind">What happened.</param>
-/// <param name="Party">The party that it happened to.</param>
+/// <param name="Party">The party that it happened to; the lead, if it happened to all.</param>
 [GenerateSerializer, Immutable, Alias("party-change")]
 public sealed partial record PartyChange(PartyChangeKind Kind, OrganisationId Party);

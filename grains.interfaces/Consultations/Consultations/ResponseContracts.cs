@@ -235,7 +235,12 @@ public sealed partial record ResponseView(
 /// <param name="Section">The number of the section, if the task is about one.</param>
 /// <param name="By">The organisation that caused it; null if none did.</param>
 [GenerateSerializer, Immutable, Alias("response-step")]
-public sealed partial record ResponseStep(string Type, DateTimeOffset Until, int? Section = null, OrganisationId? By = null);
+public sealed partial record ResponseStep(string Type, DateTimeOffset Until, int? Section = null, OrganisationId? By = null)
+{
+    /// <summary>The number of the latest change that it tells of; null for other steps.</summary>
+    [Id(0)]
+    public int? Change { get; init; }
+}
 
 /// <summary>What a response requires from an organisation.</summary>
 /// <param name="Steps">The steps, in order.</param>

@@ -43,11 +43,15 @@ public sealed partial record WaitingTask(
     [Id(5)]
     public JointTextKind TextKind { get; init; }
 
+    /// <summary>The number of the latest change that the task tells of. Each further change makes it a new task.</summary>
+    [Id(6)]
+    public int? Change { get; init; }
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
-    public string Name => $"{Type} {Subject}";
+    public string Name => Change is null ? $"{Type} {Subject}" : $"{Type} {Subject} {Change}";
 
     private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value;
 
@@ -90,6 +94,15 @@ public static class WaitingTypes
 
     /// <summary>See who has joined or left a joint text, or leads it now.</summary>
     public const string Parties = "response.parties_changed";
+
+    /// <summary>Read a joint text to which the organisation was added.</summary>
+    public const string Joined = "response.joined";
+
+    /// <summary>See that the work on an abandoned joint text goes on.</summary>
+    public const string Resumed = "response.resumed";
+
+    /// <summary>See the new time of an oral hearing.</summary>
+    public const string HearingMoved = "response.hearing_moved";
 
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
@@ -195,7 +208,8 @@ public static class WaitingTypes
         [RestoreTaskTypes.Check, RestoreTaskTypes.Contacts, RestoreTaskTypes.Texts,
         Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear];
+        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
+        Joined, Resumed, HearingMoved];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
 
@@ -30,6 +32,37 @@ internal sealed partial record Consultation
 
     /// <summary>The rule for work that begins now.</summary>
     public PlanRule FittedRule(DateTimeOffset now) => IsOpEd ? Rule : Planning.Fitted(ReadyBy, Rule, now);
+
+    private bool IsOral => Profile.Kind == JointTextKind.OralHearing;
+
+    /// <summary>Such notes can be published after the hearing too, because nobody has to receive them in time.</summary>
+    private bool HasAgreedNotes => IsOral && Response.State == ResponseState.Ready;
+
+    /// <summary>A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.</summary>
+    /// <param name="heldAt">The time of the hearing after the change.</param>
+    /// <param name="requested">The deadline in the request; null if it has none.</param>
+    private DateTimeOffset DeadlineWith(DateTimeOffset? heldAt, DateTimeOffset? requested)
+    {
+        var deadline = requested ?? Deadline;
+        if (heldAt is not { } time)
+        {
+            return deadline;
+        }
+
+        var hasNoneOfItsOwn = requested is null && Deadline == Profile.HeldAt;
+        var isOvertaken = deadline > time && (deadline == Deadline || Oslo.DayOf(deadline) == Oslo.DayOf(time));
+        return hasNoneOfItsOwn || isOvertaken ? time : deadline;
+    }
+
+    private static Refusal? CheckOrder(DateTimeOffset? deadline, DateTimeOffset? heldAt) =>
+        deadline > heldAt ? ConsultationRefusals.DeadlineAfterHearing : null;
+
+    private JointResponse ResponseAfter(ConsultationChanged change)
+    {
+        var staysImported = change.LeftToOperator || change.Profile.ReadyBy(change.Deadline) == ReadyBy;
+        var response = Response with { LeftToOperator = Response.LeftToOperator && staysImported };
+        return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved();
+    }
 
     private bool IsLate(DateTimeOffset now) => !IsOpEd && now > ReadyBy;
 

@@ -48,8 +48,10 @@ internal sealed partial record Consultation
         var (heldAt, notHeldAt) = it.HeldAt is { } moment ? Oslo.InstantOf(moment) : (null, null);
         var profile = it.Profile with { HeldAt = heldAt };
         var rule = profile.Kind == JointTextKind.OpEd && it.Rule.Equals(PlanRule.Usual) ? Planning.ByHand : it.Rule;
-        var readyBy = profile.ReadyBy(deadline.GetValueOrDefault());
-        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt ?? Check(profile, rule) ?? CheckTime(by, readyBy, now);
+        deadline = DeadlineWith(heldAt, deadline);
+        var readyBy = profile.ReadyBy(deadline.Value);
+        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt
+            ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt) ?? CheckTime(by, readyBy, now);
         return State != ConsultationState.Unknown ? ConsultationRefusals.Exists
             : refusal is not null ? refusal
             : new ConsultationDiscovered(it.Owner, profile, deadline!.Value, rule, readyBy <= now);
@@ -62,7 +64,7 @@ internal sealed partial record Consultation
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public Decision<ConsultationEvent> Change(Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates = false)
     {
-        var (deadline, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (Deadline, null);
+        var (requested, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (null, null);
         var (heldAt, notHeldAt) = change.HeldAt is { } held ? Oslo.InstantOf(held) : (Profile.HeldAt, null);
         var sent = Profile with
         {
@@ -73,14 +75,14 @@ internal sealed partial record Consultation
             Topics = change.Topics ?? Profile.Topics,
         };
         var profile = ConsultationProfileFields.All.Apply(sent, change.Texts);
-        var readyBy = profile.ReadyBy(deadline ?? Deadline);
+        var deadline = DeadlineWith(heldAt, requested);
+        var readyBy = profile.ReadyBy(deadline);
         var isCutShort = !IsOpEd && Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
         var rule = change.Rule ?? (isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule);
 
-        // A committee can move its hearing after the notes are finished. One without a deadline has its time as that.
-        var keepsDeadline = deadline == Deadline || (Deadline == Profile.HeldAt && deadline == heldAt);
-        var movesOnlyHearing = profile.Equals(Profile with { HeldAt = heldAt }) && keepsDeadline && rule.Equals(Rule);
-        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule)
+        // A committee can move its hearing after the notes are finished.
+        var movesOnlyHearing = IsOral && profile.Equals(Profile with { HeldAt = heldAt }) && rule.Equals(Rule);
+        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt)
             ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
             ? refusal
             : basedOn is not null && basedOn != Revision ? ConsultationRefusals.Stale(Revision)
@@ -91,9 +93,9 @@ internal sealed partial record Consultation
                 && (profile.Title, profile.Issuer, profile.Reference) != (Profile.Title, Profile.Issuer, Profile.Reference)
                 ? ConsultationRefusals.BeingSigned
             : IsOver && readyBy > now
-                ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline!.Value, rule), new ConsultationOpened())
+                ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline, rule), new ConsultationOpened())
             : IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : new ConsultationChanged(profile, deadline!.Value, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy));
+            : new ConsultationChanged(profile, deadline, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy));
     }
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
@@ -135,7 +137,8 @@ internal sealed partial record Consultation
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, NewSubmission it, DateTimeOffset now) => Response.CannotSubmit(by, it, NotOpenTo(by, now));
+    public Refusal? CannotSubmit(Caller by, NewSubmission it, DateTimeOffset now) =>
+        Response.CannotSubmit(by, it, HasAgreedNotes ? null : NotOpenTo(by, now));
 
     /// <param name="by">The caller.</param>
     /// <param name="it">The requested submission.</param>
@@ -171,7 +174,7 @@ internal sealed partial record Consultation
         ConsultationChanged it => this with
         {
             Revision = Revision + 1, Profile = it.Profile, Deadline = it.Deadline, Rule = it.Rule, LeftToOperator = it.LeftToOperator,
-            Response = Response with { LeftToOperator = Response.LeftToOperator && (it.LeftToOperator || it.Profile.ReadyBy(it.Deadline) == ReadyBy) },
+            Response = ResponseAfter(it),
         },
         ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
         ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },

@@ -186,6 +186,10 @@ internal static class ConsultationRefusals
         RefusalKind.Conflict, "response.lead_cannot_leave",
         "The lead cannot leave. Hand over first, with `PUT …/response/lead`, or abandon the response.");
 
+    public static Refusal DeadlineAfterHearing { get; } = new(
+        RefusalKind.Invalid, "consultation.deadline_after_hearing",
+        "`deadline` is for asking to take part, so it cannot be after `heldAt`. If there is none, send the same time in both.");
+
     public static Refusal NotOral { get; } = new(
         RefusalKind.Invalid, "consultation.not_oral",
         "Only the kind `oral-hearing` has `heldAt` and speakers.");

@@ -7,15 +7,12 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>A change of the parties that one of them has not seen yet.</summary>
-internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change);
-
 /// <summary>Who takes part, leads and speaks. No change of the parties changes the quorum.</summary>
 internal sealed partial record JointResponse
 {
     private const int MostBesideLead = 200;
 
-    /// <summary>How often the parties have changed.</summary>
+    /// <summary>How many changes the parties have been told of.</summary>
     public int PartyChanges { get; init; }
 
     public ImmutableArray<UnseenChange> Unseen { get; init; } = [];
@@ -90,6 +87,21 @@ internal sealed partial record JointResponse
     public ImmutableArray<PartyChange> UnseenBy(OrganisationId party) =>
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 
+    public JointResponse WithHearingMoved() => Telling(new(PartyChangeKind.HearingMoved, Lead), actor: null);
+
+    private JointResponse With(ResponseReopened reopened)
+    {
+        var after = this with
+        {
+            State = ResponseState.Drafting,
+            ReasonHash = reopened.ReasonHash,
+            DraftingSince = reopened.At,
+            LeftToOperator = reopened.LeftToOperator,
+            SignOff = SignOffOutcome.None,
+        };
+        return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+    }
+
     /// <summary>As at the start, a party writes the sections that all write.</summary>
     private JointResponse With(PartyAdded added)
     {
@@ -146,6 +158,6 @@ internal sealed partial record JointResponse
     private JointResponse Telling(PartyChange change, OrganisationId? actor) => this with
     {
         PartyChanges = PartyChanges + 1,
-        Unseen = [.. Unseen, .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change))],
+        Unseen = [.. Unseen, .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change, PartyChanges + 1))],
     };
 }

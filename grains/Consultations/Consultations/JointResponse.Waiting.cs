@@ -38,9 +38,9 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Signature, plan.SignOffStop);
         }
 
-        if (IsUnderWay && !UnseenBy(organisation).IsEmpty)
+        foreach (var changes in Unseen.Where(it => it.Recipient == organisation).GroupBy(it => it.TaskType()))
         {
-            yield return new(WaitingTypes.Parties, deadline);
+            yield return new(changes.Key, deadline) { Change = changes.Last().Number };
         }
 
         if (BlockedBy.Contains(organisation))

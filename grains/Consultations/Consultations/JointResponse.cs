@@ -194,9 +194,7 @@ internal sealed partial record JointResponse
         Commented it => this with { Comments = it.Id },
         ResponseFrozen => this with { State = ResponseState.Frozen },
         SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
-        ResponseReopened it =>
-            this with { State = ResponseState.Drafting, ReasonHash = it.ReasonHash, DraftingSince = it.At, LeftToOperator = it.LeftToOperator,
-            SignOff = SignOffOutcome.None },
+        ResponseReopened it => With(it),
         ResponseAbandoned it => this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash ?? ReasonHash },
         VerdictGiven it => this with { Verdicts = With(it.Verdict) },
         CentresReminded it => this with { RemindedFor = it.For },
@@ -204,7 +202,12 @@ internal sealed partial record JointResponse
         ResponseReady => this with { State = ResponseState.Ready },
         ResponseNotReady => this with { State = ResponseState.Signing },
         FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
-        ResponseSubmitted it => this with { State = ResponseState.Submitted, Submission = it.Submission },
+        ResponseSubmitted it => this with
+        {
+            State = ResponseState.Submitted,
+            Submission = it.Submission,
+            Unseen = Unseen.RemoveAll(unseen => unseen.Change.Kind != PartyChangeKind.HearingMoved),
+        },
         SubmissionChanged it => this with { Submission = Submission! with { Facts = it.Facts } },
         OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
         ResponseRedacted it => With(it),

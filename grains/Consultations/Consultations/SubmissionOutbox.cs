@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
@@ -34,22 +35,30 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         var submission = of.Response.Submission!;
         var all = of.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
 
-        // Only centres can publish. The text names the other organisations.
+        // A centre owns it, because a member can own news only where a network allows that.
         var signed = all.RemoveRange(await grains.CentreQueries.Missing(all, CancellationToken.None));
         var owner = signed.IsEmpty || signed.Contains(of.Response.Lead) ? of.Response.Lead : signed[0];
         var update = grains.Update(SubmissionAnnouncement.IdFor(id));
         UpdateContent content = new([SubmissionAnnouncement.Of(of, submission)], of.Profile.Topics, [], of.Profile.Network is { } network ? [network] : []);
-        if ((await update.Draft(CommandFor("draft"), new(owner, content, signed.Remove(owner), submission.At), CancellationToken.None)).Refusal is { } refusal)
+        UpdateDraft draft = new(owner, content, signed.Remove(owner), submission.At)
+        {
+            InviteMembers = [.. await grains.MembersAmong(all.RemoveRange(signed), CancellationToken.None)],
+        };
+        if ((await update.Draft(CommandFor("draft"), draft, CancellationToken.None)).Refusal is { } refusal)
         {
             throw new StorageException(refusal.Code, refusal.Detail);
         }
 
-        foreach (var centre in signed.Remove(owner))
+        foreach (var signer in draft.Invite.Concat(draft.InviteMembers))
         {
-            Check(id, await update.Answer(CommandFor($"accept-{centre}"), new(centre, ConsentAnswer.Accept), CancellationToken.None));
+            Check(id, await update.Answer(CommandFor($"accept-{signer}"), new(signer, ConsentAnswer.Accept), CancellationToken.None));
         }
 
-        Check(id, await update.Publish(CommandFor("publish"), CancellationToken.None));
+        // An op-ed names only its signers. A lead that is none of them decides for itself whether to publish the draft.
+        if (!of.IsOpEd || signed.Contains(owner))
+        {
+            Check(id, await update.Publish(CommandFor("publish"), CancellationToken.None));
+        }
 
         Command CommandFor(string step) => new(Caller.System, $"{id}:announce:{step}", "");
     }

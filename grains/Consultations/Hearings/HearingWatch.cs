@@ -96,8 +96,8 @@ internal sealed partial class HearingWatch(
         }
         else if (hearing.Deadline is { } deadline)
         {
+            await MoveSitting(hearing, cancellation); // first, because a deadline after the hearing is refused
             await Move(hearing.Address, IdOf(hearing.Address), deadline, cancellation); // this list contains the deadline
-            await MoveSitting(hearing, cancellation);
         }
     }
 
@@ -145,7 +145,7 @@ internal sealed partial class HearingWatch(
                 var kind = isToTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
                 NewConsultation found = new(owner, profile with { Kind = kind }, deadline, PlanRule.Usual)
                 {
-                    HeldAt = isToTakePart && hearing.HeldAt is { } heldAt ? new(heldAt, null) : null,
+                    HeldAt = isToTakePart && hearing.HeldAt >= hearing.Deadline ? new(hearing.HeldAt, null) : null,
                 };
                 var discovered = await GrainFactory.Consultation(id).Discover(new(Caller.System, $"hearing:{id}", ""), found, cancellation);
                 if (!discovered.Succeeded && discovered.Refusal.Kind is not (RefusalKind.Invalid or RefusalKind.Conflict))

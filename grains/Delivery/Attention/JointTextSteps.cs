@@ -17,7 +17,8 @@ internal static class JointTextSteps
         (JointTextKind.OpEd, _) => Of(task.Type, say["kronikken", "the op-ed"], say),
         (JointTextKind.OralHearing, WaitingTypes.Hearing) => say[
             "Vil dere delta i høringen? ", "Vil de delta i høyringa? ", "Will you take part in the hearing? "],
-        (JointTextKind.OralHearing, _) => Of(task.Type, say["notatet", "the notes"], say),
+        (JointTextKind.OralHearing, _) => Of(
+            task.Type, say["notatet til høringen", "notatet til høyringa", "the notes for the hearing"], say),
         _ => Of(task.Type, say["høringssvaret", "høyringssvaret", "the joint response"], say),
     };
 
@@ -63,6 +64,18 @@ internal static class JointTextSteps
             $"Se hvem som er med på {text} nå: ",
             $"Sjå kven som er med på {text} no: ",
             $"See who takes part in {text} now: "],
+        WaitingTypes.Joined => say[
+            $"Dere er tatt med på {text}: ",
+            $"De er tekne med på {text}: ",
+            $"You have been added to {text}: "],
+        WaitingTypes.Resumed => say[
+            $"Arbeidet med {text} er i gang igjen: ",
+            $"Arbeidet med {text} er i gang att: ",
+            $"Work on {text} has resumed: "],
+        WaitingTypes.HearingMoved => say[
+            "Høringen har fått ny tid: ",
+            "Høyringa har fått ny tid: ",
+            "The hearing has a new time: "],
         _ => null,
     };
 }

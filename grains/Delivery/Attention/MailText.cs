@@ -22,7 +22,8 @@ internal static class MailText
         text.AppendLine(say[$"Dette venter på {name}:", $"Dette ventar på {name}:", $"This is waiting for {name}:"]).AppendLine();
         foreach (var task in tasks)
         {
-            var deadline = task.Deadline is { } at ? $" ({say["innen", "innan", "by"]} {MailDates.Day(at, say)})" : "";
+            var before = task.Type == WaitingTypes.HearingMoved ? "" : say["innen ", "innan ", "by "];
+            var deadline = task.Deadline is { } at ? $" ({before}{MailDates.Day(at, say)})" : "";
             text.AppendLine(CultureInfo.InvariantCulture, $"{JointTextSteps.Of(task, say) ?? StepOf(task.Type, say)}{OnOneLine(task.TitleIn(language))}{deadline}").AppendLine(
                 CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
         }

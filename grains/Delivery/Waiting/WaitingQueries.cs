@@ -80,7 +80,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             {
                 tasks.AddRange(waiting.Steps.Select(
                     it => new WaitingTask(it.Type, profile.Title, it.Until, Consultation: id)
-                        { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind }));
+                        { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind, Change = it.Change }));
             }
         }
 

@@ -211,7 +211,8 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var disposed = lead;
         using var alsoDisposed = other;
         await lead.Follow("Ny del");
-        await other.Follow("Ny del");
+        Assert.DoesNotContain("Ny del", other.Text, StringComparison.Ordinal); // only the lead can save one
+        await other.Open($"{other.Address}/del/2");
 
         await lead.Press("Lagre", ("tittel-del", "Innledning"), ("tekst-del", "Vi er fem sentre."));
         await other.Press("Lagre", ("tittel-del", "Til slutt"), ("tekst-del", "Takk for høringen."));

@@ -114,6 +114,39 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task tells_the_parties_of_each_new_time_of_a_hearing()
+    {
+        var (lead, speaker) = (await gateway.Centre(), await gateway.Centre());
+        var (_, hearing) = await Begin("oral-hearing", lead, speaker);
+        await Submit(hearing, (lead, "sign"), (speaker, "sign"));
+        using var desk = await Visitor.For(gateway, speaker);
+
+        foreach (var day in new[] { "10", "12" })
+        {
+            (await gateway.Operator.Patch(hearing, new { heldAt = $"2099-03-{day}T10:30" }, anyVersion)).IsStatus(200);
+            await desk.Open($"/desk/{speaker}");
+            Assert.Matches($@"(?s)Ny\s*Høringen har fått ny tid.*{day}\. mars 2099 kl\. 10\.30", desk.Text);
+        }
+    }
+
+    [Theory, InlineData("sign", true), InlineData("dissent", false)]
+    public async Task announces_an_op_ed_only_in_the_name_of_its_signers(string verdictOfLead, bool isPublished)
+    {
+        var lead = await gateway.Centre();
+        var member = gateway.Name("lag");
+        var profile = new { kind = "user-organisation", name = member };
+        (await gateway.Operator.Put($"/v1/members/{member}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        var (_, text) = await Begin("op-ed", lead, member);
+
+        var update = (await Submit(text, (lead, verdictOfLead), (member, "sign"))).Text("update");
+
+        var reader = isPublished ? gateway.Public : gateway.Operator;
+        await Waiting.Until(async () => (await reader.Get($"/v1/updates/{update}")).Status == 200);
+        Assert.Equal(isPublished, await Has(gateway.Public, $"/feeds/members/{member}.rss", update));
+        Assert.Equal(isPublished, await Has(gateway.Public, $"/feeds/centres/{lead}.rss", update));
+    }
+
+    [Fact]
     public async Task passes_the_lead_to_a_successor_once_it_takes_part()
     {
         var (lead, successor) = (await gateway.Centre(), await gateway.Centre());
@@ -142,6 +175,7 @@ public class WritingJointTexts(RunningGateway gateway)
 
         using var heir = await Visitor.For(gateway, late);
         Assert.Contains("Se hvem som er med nå", heir.Text, StringComparison.Ordinal);
+        Assert.Contains("Dere er tatt med", heir.Text, StringComparison.Ordinal);
         await heir.Follow("Bedre ettervern");
         Assert.Matches($"(?s){late} er med nå.*{late} leder arbeidet nå.*{first} har trukket seg", heir.Text);
         await heir.Press("Det er greit");
@@ -185,6 +219,8 @@ public class WritingJointTexts(RunningGateway gateway)
         await texts.shows_an_op_ed_only_to_its_parties_until_it_is_printed();
         await texts.says_who_stands_behind_a_response_and_finds_it_by_network_and_topic();
         await texts.lets_partners_follow_what_is_open();
+        await texts.tells_the_parties_of_each_new_time_of_a_hearing();
+        await texts.announces_an_op_ed_only_in_the_name_of_its_signers("sign", isPublished: true);
         await texts.passes_the_lead_to_a_successor_once_it_takes_part();
         await texts.adds_hands_over_leaves_and_resumes_at_the_desk();
         await texts.proposes_again_after_a_collision_without_retyping(isRejected: false);

@@ -19,7 +19,7 @@ public partial class WorkingInABrowser
         await member.Paste(opEd, 1, "<p>Vi ber om tre ting:</p><ol type=a start=2><li>bolig<li>arbeid<li>venner</ol><p>Bokstav c haster.</p>", "c. arbeid");
         await lead.Add(opEd, "varres");
         await late.Open("");
-        await late.Sees("Se hvem som er med nå");
+        await late.Sees("Dere er tatt med");
         await late.Open($"/svar/{opEd}");
         await late.Sees("62 tegn med mellomrom");
         await SignTogether(all, opEd, "Signer kronikken");

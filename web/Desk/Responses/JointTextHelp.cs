@@ -52,9 +52,9 @@ internal static class JointTextHelp
                     $"Opne høyringa, eller vel **{oral.NewHearing}**. De må sjølve be om å få delta.",
                     $"Open the hearing, or choose **{oral.NewHearing}**. You have to ask to take part yourselves."],
                 words[
-                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}** før høringen.",
-                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}** før høyringa.",
-                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}** before the hearing."]),
+                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
+                    $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",
+                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}**. If the hearing is moved, all are told."]),
         ];
     }
 }

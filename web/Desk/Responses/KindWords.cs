@@ -99,13 +99,13 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
     public string SubmittingMeans => Pick(
         words.SubmittingMeans,
         words[
-            "Send fila til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
+            "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
             "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
             "Send the file to the newspaper yourselves. Come back and say so when the op-ed is printed. It then becomes public here too."],
         words[
-            "Når du trykker, blir notatet offentlig på nettstedet, med navnene på dem som har signert. Gjør det før høringen begynner.",
-            "Når du trykkjer, blir notatet offentleg på nettstaden, med namna på dei som har signert. Gjer det før høyringa byrjar.",
-            "This makes the notes public on the site, with the names of those who have signed. Do it before the hearing begins."]);
+            "Når du trykker, blir notatet offentlig på nettstedet, med navnene på dem som har signert.",
+            "Når du trykkjer, blir notatet offentleg på nettstaden, med namna på dei som har signert.",
+            "This makes the notes public on the site, with the names of those who have signed."]);
 
     public string WhomToAsk => Pick(
         words.WhomToAsk,
@@ -156,6 +156,48 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Frist for å be om å delta, hvis det er en",
             "Frist for å be om å delta, om det er ein",
             "Deadline for asking to take part, if there is one"]);
+
+    public string WeDoNotAnswer => IfOral(
+        words.WeDoNotAnswer,
+        words[
+            "Vi deltar ikke",
+            "Vi deltek ikkje",
+            "We will not take part"]);
+
+    public string OthersStillCan => IfOral(
+        words.OthersStillCan,
+        words[
+            "De andre sentrene kan fortsatt delta, og dere kan ombestemme dere.",
+            "Dei andre sentera kan framleis delta, og de kan ombestemme dykk.",
+            "The other centres can still take part, and you can change your minds."]);
+
+    public string WeDeclined => IfOral(
+        words.WeDeclined,
+        words[
+            "Dere har sagt at dere ikke deltar.",
+            "De har sagt at de ikkje deltek.",
+            "You have said that you will not take part."]);
+
+    public string WeAnswerAfterAll => IfOral(
+        words.WeAnswerAfterAll,
+        words[
+            "Vi vil delta likevel",
+            "Vi vil delta likevel",
+            "We will take part after all"]);
+
+    public string NobodyHasBegun => IfOral(
+        words.NobodyHasBegun,
+        words[
+            "Dere er ikke med på å forberede denne høringen.",
+            "De er ikkje med på å førebu denne høyringa.",
+            "You are not among those who prepare for this hearing."]);
+
+    public string AskToBegin => IfOral(
+        words.AskToBegin,
+        words[
+            "Vil dere være med? Spør et av disse sentrene:",
+            "Vil de vere med? Spør eitt av desse sentera:",
+            "Would you like to join? Ask one of these centres:"]);
 
     /// <summary>The titles of the sections that a text without questions begins with.</summary>
     public ImmutableArray<string> FirstSections => kind switch
@@ -225,6 +267,8 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         (JointTextKind.OralHearing, WaitingTypes.Submission) => Submit,
         _ => words.TaskOf(type),
     };
+
+    private string IfOral(string otherwise, string oralHearing) => Pick(otherwise, otherwise, oralHearing);
 
     private string Pick(string response, string opEd, string oralHearing) => kind switch
     {

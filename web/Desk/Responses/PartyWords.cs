@@ -30,6 +30,7 @@ internal static class PartyWords
             "Då gjeld ikkje signaturen dykkar, og de ser ikkje teksten lenger. Det de har skrive, blir ståande.",
             "Your signature then no longer counts, and you no longer see the text. What you have written stays."];
         public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "We are leaving"];
+        public string HearingIsAt => words["Høringen er", "Høyringa er", "The hearing is on"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Who speaks?"];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
         public string SignaturesNeeded(int count) => words[
@@ -45,6 +46,14 @@ internal static class PartyWords
         {
             PartyChangeKind.Added => words[$"{name} er med nå.", $"{name} er med no.", $"{name} has joined."],
             PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has left."],
+            PartyChangeKind.Resumed => words[
+                $"{name} har tatt opp arbeidet igjen.",
+                $"{name} har teke opp att arbeidet.",
+                $"{name} has resumed the work."],
+            PartyChangeKind.HearingMoved => words[
+                "Høringen har fått ny tid. Den står øverst på siden.",
+                "Høyringa har fått ny tid. Ho står øvst på sida.",
+                "The hearing has a new time. It is at the top of the page."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",

@@ -13,6 +13,13 @@ internal sealed class ResponseMessages : IDeskMessages
             "Se hvem som er med nå",
             "Sjå kven som er med no",
             "See who takes part now"),
+        new(
+            "response.joined",
+            "Dere er tatt med. Les teksten",
+            "De er tekne med. Les teksten",
+            "You have been added. Read the text"),
+        new("response.resumed", "Arbeidet er i gang igjen", "Arbeidet er i gang att", "The work has resumed"),
+        new("response.hearing_moved", "Høringen har fått ny tid", "Høyringa har fått ny tid", "The hearing has a new time"),
         new("response.signature", "Signer høringssvaret", "Signer høyringssvaret", "Sign the joint response"),
         new(
             "response.section",
@@ -94,6 +101,11 @@ internal sealed class ResponseMessages : IDeskMessages
             "Dere er ikke med i dette nettverket, eller det er avsluttet.",
             "De er ikkje med i dette nettverket, eller det er avslutta.",
             "You are not in this network, or it has ended."),
+        new(
+            "consultation.deadline_after_hearing",
+            "Fristen for å be om å delta må være før høringen. Rett den, eller la feltet stå tomt.",
+            "Fristen for å be om å delta må vere før høyringa. Rett han, eller lat feltet stå tomt.",
+            "The deadline for asking to take part must be before the hearing. Correct it, or leave it empty."),
         new("consultation.deadline_past", "Fristen har gått ut.", "Fristen har gått ut.", "The deadline has passed."),
         new(
             "consultation.plan_out_of_order",
@@ -139,14 +151,14 @@ internal sealed class ResponseMessages : IDeskMessages
             "The text has been reopened. Lock it first."),
         new(
             "response.is_submitted",
-            "Svaret er ferdig og kan ikke endres.",
-            "Svaret er ferdig og kan ikkje endrast.",
-            "The response is finished and cannot be changed."),
+            "Teksten er ferdig og kan ikke endres.",
+            "Teksten er ferdig og kan ikkje endrast.",
+            "The text is finished and cannot be changed."),
         new(
             "response.not_under_way",
-            "Arbeidet med svaret er avsluttet.",
-            "Arbeidet med svaret er avslutta.",
-            "Work on the response has ended."),
+            "Arbeidet med teksten er avsluttet.",
+            "Arbeidet med teksten er avslutta.",
+            "Work on the text has ended."),
         new(
             "response.exists",
             "Noen har allerede begynt på et svar. Åpne høringen på nytt.",

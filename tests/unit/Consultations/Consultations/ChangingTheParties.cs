@@ -81,6 +81,7 @@ public class ChangingTheParties
         var reopened = abandoned.After(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", now));
 
         Assert.Equal(ResponseState.Drafting, reopened.After(reopened.Due(now.AddHours(20))).Response.State);
+        Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.UnseenBy(Varres)).Kind);
         Assert.Equal("consultation.deadline_passed", Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1))));
     }
 

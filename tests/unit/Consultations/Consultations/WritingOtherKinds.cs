@@ -64,6 +64,23 @@ public class WritingOtherKinds
         Assert.Equal("yes", Word(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon)));
     }
 
+    [Theory, InlineData(0, 9, 9), InlineData(0, -2, -2), InlineData(30, 9, 0), InlineData(30, -2, -2)]
+    public void moves_the_deadline_only_if_it_is_the_hearings_or_would_come_after_it(int from, int to, int deadline)
+    {
+        var moved = Moved(SigningOf(oral with { HeldAt = new(Deadline.AddDays(from), null) }), to);
+
+        Assert.Equal((Deadline.AddDays(deadline), Deadline.AddDays(to)), (moved.Deadline, moved.ReadyBy));
+    }
+
+    [Fact]
+    public void publishes_agreed_notes_after_the_hearing()
+    {
+        var late = Deadline.AddDays(31);
+        var ready = SigningOf(oral).Signed(Kbt, Varres);
+
+        Assert.Equal("yes", Word(ready.After(ready.Due(late)).Submit(late)));
+    }
+
     [Fact]
     public void lets_the_lead_speak_when_the_speaker_leaves()
     {
@@ -78,9 +95,13 @@ public class WritingOtherKinds
     {
         Assert.Equal("consultation.not_oral", Word(Discover(Found with { HeldAt = oral.HeldAt })));
         Assert.Equal("consultation.not_oral", Word(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));
+        Assert.Equal("consultation.deadline_after_hearing", Word(Discover(oral with { HeldAt = new(Deadline.AddDays(-2), null) })));
         Assert.Equal("consultation.no_schedule", Word(Discover(opEd with { Rule = new(3, 2, 1, []) })));
         Assert.Equal("consultation.unknown_topic", Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } })));
     }
+
+    private static Consultation Moved(Consultation hearing, int days) =>
+        hearing.After(hearing.Change(Editor(Kbt), null, ConsultationChange.None with { HeldAt = new(Deadline.AddDays(days), null) }, Noon));
 
     private static Decision<ConsultationEvent> Discover(NewConsultation text) =>
         Consultation.None.Discover(Editor(Kbt), text, NothingMissing, Noon);

@@ -1,0 +1,16 @@
+using NetworkBackend.Members;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>A change that one of the parties has not seen yet. The changes of a text are numbered from 1.</summary>
+internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
+{
+    public string TaskType() => Change.Kind switch
+    {
+        PartyChangeKind.Added when Change.Party == Recipient => WaitingTypes.Joined,
+        PartyChangeKind.Resumed => WaitingTypes.Resumed,
+        PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
+        _ => WaitingTypes.Parties,
+    };
+}
