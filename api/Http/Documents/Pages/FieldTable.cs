@@ -10,7 +10,7 @@ internal sealed class FieldTable(JsonElement document)
 {
     private static readonly (string Rule, string Says)[] limits =
     [
-        ("minLength", "at least {0} characters"), ("maxLength", "at most {0} characters"), ("minimum", "from {0}"), ("maximum", "to {0}"),
+        ("minLength", "minimum length {0}"), ("maxLength", "maximum length {0}"), ("minimum", "from {0}"), ("maximum", "to {0}"),
         ("minItems", "at least {0}"),
         ("maxItems", "at most {0}"), ("pattern", "{0}"),
     ];
@@ -102,6 +102,11 @@ internal sealed class FieldTable(JsonElement document)
             .Select(it => it.Rule == "pattern"
             ? $"<code>{WebUtility.HtmlEncode(plain.GetProperty(it.Rule).GetString())}</code>"
             : string.Format(CultureInfo.InvariantCulture, it.Says, plain.GetProperty(it.Rule))).ToList();
+        if (Plain(schema).TryGetProperty("maxItems", out var mostItems))
+        {
+            said.Add($"up to {mostItems} items");
+        }
+
         if (plain.TryGetProperty("enum", out var words))
         {
             said.Add(string.Join(" ", words.EnumerateArray().Select(it => $"<code>{WebUtility.HtmlEncode(it.ToString())}</code>")));
