@@ -45,6 +45,27 @@ public sealed class NetworksClient
         string id, string member, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         PostAsync($"{PathOf(id)}/members/{Urls.Segment(member)}/leave", body: null, idempotencyKey, cancellationToken);
 
+    /// <summary>Invites several organisations, or changes their roles. Those that you leave out stay. Check each result.</summary>
+    public async Task<IReadOnlyList<SyncedMember>> SyncMembersAsync(
+        string id, IReadOnlyList<MemberRole> members, string? idempotencyKey = null, CancellationToken cancellationToken = default)
+    {
+        ApiRequest request = new(HttpMethod.Put, $"{PathOf(id)}/members:sync", new { members }, idempotencyKey);
+        var synced = await _transport.SendAsync<SyncedMembers>(request, cancellationToken).ConfigureAwait(false);
+        return synced.Members;
+    }
+
+    /// <summary>
+    /// Removes the network from a published item for good. The item's owner reads the reason.
+    /// <paramref name="kind"/> is <c>updates</c> or <c>activities</c>.
+    /// </summary>
+    public Task RemoveItemAsync(
+        string id, string kind, string item, string reason,
+        string? idempotencyKey = null, CancellationToken cancellationToken = default)
+    {
+        var path = $"{PathOf(id)}/{Urls.Segment(kind)}/{Urls.Segment(item)}/remove";
+        return _transport.SendAsync(new(HttpMethod.Post, path, new { reason }, idempotencyKey), cancellationToken);
+    }
+
     private Task<Membership> PostAsync(string path, object? body, string? idempotencyKey, CancellationToken cancellationToken) =>
         _transport.SendAsync<Membership>(new(HttpMethod.Post, path, body, idempotencyKey), cancellationToken);
 

@@ -2,7 +2,19 @@ namespace NetworkBackend.ApiClient;
 
 /// <summary>A response that was sent. <c>Signatories</c> has all that answered, also those that dissented or abstained.</summary>
 public sealed record Submission(
-    string Consultation, DateTimeOffset At, string Sha256, string? PublishedUrl, IReadOnlyList<Signatory> Signatories) : ApiObject;
+    string Consultation, DateTimeOffset At, string Sha256, string? PublishedUrl, IReadOnlyList<Signatory> Signatories) : ApiObject
+{
+    /// <summary>The ids of those who stand behind the text.</summary>
+    public IReadOnlyList<string>? Supporters { get; init; }
+
+    public IReadOnlyList<string>? Dissenters { get; init; }
+
+    /// <summary>Those who abstained, or had no comment.</summary>
+    public IReadOnlyList<string>? Abstainers { get; init; }
+
+    /// <summary>Those who speak at an oral hearing.</summary>
+    public IReadOnlyList<string>? Speakers { get; init; }
+}
 
 /// <summary>Only the verdicts <c>sign</c> and <c>sign-except</c> stand behind the text.</summary>
 public sealed record Signatory(string Centre, string Name, string Verdict, IReadOnlyList<int> Except) : ApiObject;

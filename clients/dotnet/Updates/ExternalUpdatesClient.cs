@@ -24,7 +24,5 @@ public sealed class ExternalUpdatesClient
 
     private static string PathOf(string owner) => $"/v1/external-updates/{Urls.Segment(owner)}";
 
-    private static string PathOf(string owner, string externalId) => externalId.AsSpan().ContainsAny('/', '\\', '%')
-        ? throw new ArgumentException("An external id cannot contain /, \\ or %. Use the post's number.", nameof(externalId))
-        : $"{PathOf(owner)}/{Urls.Segment(externalId)}";
+    private static string PathOf(string owner, string externalId) => $"{PathOf(owner)}/{Urls.Segment(externalId)}";
 }

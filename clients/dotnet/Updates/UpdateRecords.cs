@@ -10,6 +10,12 @@ public sealed record Update(
     IReadOnlyList<CentreConsent> Centres, string? Picture, IReadOnlyList<AttachedFile>? Files, string? Page,
     DateTimeOffset Created, DateTimeOffset? PublishAt, DateTimeOffset? Published, DateTimeOffset? Revised) : Versioned
 {
+    /// <summary><c>centre</c> or <c>member</c>.</summary>
+    public string? OwnerKind { get; init; }
+
+    /// <summary>The networks whose coordinators have removed it.</summary>
+    public IReadOnlyList<NetworkRemoval>? RemovedFrom { get; init; }
+
     public IReadOnlyList<CentreConsent>? Members { get; init; }
     public IReadOnlyList<UpdatePicture>? Pictures { get; init; }
     public string? Byline { get; init; }

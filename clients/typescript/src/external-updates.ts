@@ -27,7 +27,5 @@ export class ExternalUpdates {
 }
 
 function pathOf(owner: string, externalId: string): string {
-  if (/[/\\%]/.test(externalId))
-    throw new TypeError("An external id cannot contain /, \\ or %. Use the post's number.");
   return path`/v1/external-updates/${owner}/${externalId}`;
 }

@@ -6,7 +6,7 @@ import { path, resolve } from "./urls.js";
 export class Feeds {
   constructor(private readonly transport: Transport) {}
 
-  /** News, newest first. `feed` is `all`, `joint`, `centres/{id}`, `networks/{id}` or `topics/{key}`. */
+  /** News, newest first. `feed` is `all`, `joint`, `centres/{id}`, `members/{id}`, `networks/{id}` or `topics/{key}`. */
   news(feed: string, selection?: Selection, options?: CallOptions): AsyncIterable<FeedEntry> {
     const segments = feed.split("/").map((it) => path`/${it}`);
     return this.transport.list(`/v1/feeds${segments.join("")}`, { ...selection }, options);

@@ -1,15 +1,18 @@
 import type { CallOptions, Transport, WriteOptions } from "./transport.js";
 import type {
+  MemberRole,
   Membership,
   NetworkChange,
   NetworkProfile,
   NewMembership,
   NewNetwork,
+  SyncedMember,
   Version,
   Versioned,
 } from "./types.js";
 import { path } from "./urls.js";
 
+type ItemKind = "updates" | "activities";
 type Result = Promise<Versioned<NetworkProfile>>;
 
 /** Networks and their memberships. Changes need a leader's key. */
@@ -54,5 +57,18 @@ export class Networks {
   /** Ends a membership, an invitation or an application. */
   leave(id: string, member: string, options?: WriteOptions): Promise<Membership> {
     return this.transport.json("POST", path`/v1/networks/${id}/members/${member}/leave`, options);
+  }
+
+  /** Invites several organisations, or changes their roles. Those that you leave out stay. Check each `result`. */
+  async syncMembers(id: string, members: MemberRole[], options?: WriteOptions): Promise<SyncedMember[]> {
+    const target = path`/v1/networks/${id}/members:sync`;
+    const request = { ...options, body: { members } };
+    return (await this.transport.json<{ members: SyncedMember[] }>("PUT", target, request)).members;
+  }
+
+  /** Removes the network from a published item for good. The item's owner reads the reason. */
+  async removeItem(id: string, kind: ItemKind, item: string, reason: string, options?: WriteOptions): Promise<void> {
+    const target = path`/v1/networks/${id}/${kind}/${item}/remove`;
+    await this.transport.request("POST", target, { ...options, body: { reason } });
   }
 }

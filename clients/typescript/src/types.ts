@@ -53,6 +53,10 @@ export interface Selection {
   limit?: number;
 }
 
+export type OwnerKind = Open<"centre" | "member">;
+
+export type Picture = { url: string; alt: string; width: number; height: number };
+
 export interface FeedEntry {
   id: string;
   /** The id for `updates.get`. */
@@ -67,7 +71,12 @@ export interface FeedEntry {
   centres: string[];
   topics: string[];
   tags: string[];
-  picture?: { url: string; alt: string; width: number; height: number };
+  ownerKind?: OwnerKind;
+  /** The member organisations that stand behind it. */
+  members?: string[];
+  picture?: Picture;
+  /** All its pictures, if it has several, or a caption or credit. */
+  pictures?: (Picture & { id: string; caption: string | null; credit: string | null })[];
   /** The URL for people. */
   page?: string;
 }
@@ -86,6 +95,8 @@ export interface Occurrence {
   reason: string | null;
   join: Open<"not-open" | "walk-in" | "call" | "contact-first" | "sign-up" | "waiting-list" | "referral">;
   centres: string[];
+  /** The member organisations that organise it. */
+  members?: string[];
   place: { town: string | null; venue: string | null; address: string | null; online: boolean };
   page: string;
   offering: string | null;
@@ -98,6 +109,9 @@ export interface SubmittedResponse {
   issuer: string;
   summary: string;
   submitted: string;
+  kind?: Open<"response" | "op-ed" | "oral-hearing">;
+  network?: string | null;
+  topics?: string[];
   centres: string[];
   page: string;
 }
@@ -124,6 +138,9 @@ export interface Update {
     comment?: string;
   }[];
   members?: Update["centres"];
+  ownerKind?: OwnerKind;
+  /** The networks whose coordinators have removed it. */
+  removedFrom?: { network: string; reason: string | null }[];
   pictures?: { id: string; caption?: string | null; credit?: string | null }[];
   byline?: string;
   originalUrl?: string;
@@ -223,6 +240,13 @@ export interface Submission {
   at: string;
   sha256: string;
   publishedUrl: string | null;
+  /** The ids of those who stand behind the text. */
+  supporters?: string[];
+  dissenters?: string[];
+  /** Those who abstained, or had no comment. */
+  abstainers?: string[];
+  /** Those who speak at an oral hearing. */
+  speakers?: string[];
   /** All that answered. Only `sign` and `sign-except` stand behind the text. */
   signatories: {
     centre: string;
@@ -237,6 +261,9 @@ export interface NetworkProfile {
   kind: Open<"national" | "regional" | "learning">;
   name: string;
   purpose?: string;
+  contact?: string;
+  /** The id of a picture. */
+  logo?: string;
   goals: string[];
   from: string | null;
   to: string | null;
@@ -247,6 +274,9 @@ export interface NetworkProfile {
 export interface NetworkChange {
   name?: string;
   purpose?: string;
+  contact?: string;
+  /** The id of a picture of your organisation. An empty string removes the logo. */
+  logo?: string;
   goals?: string[];
   from?: string;
   to?: string;
@@ -270,6 +300,20 @@ export interface Membership {
   state: Open<"invited" | "applied" | "active" | "left">;
   since: string | null;
   until: string | null;
+}
+
+export interface MemberRole {
+  member: string;
+  role: Membership["role"];
+}
+
+export interface SyncedMember {
+  member: string;
+  result: Open<"invited" | "accepted" | "added" | "role-changed" | "unchanged" | "refused">;
+  state: Membership["state"] | null;
+  role: Membership["role"] | null;
+  /** Why it was refused. */
+  code?: string;
 }
 
 export interface CurrentKey {

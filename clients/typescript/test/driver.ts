@@ -99,6 +99,12 @@ async function networks() {
   assert.equal((await client.networks.leave(id, "sagatun")).state, "left");
   assert.equal((await client.networks.accept(id, "kbt")).state, "active");
   assert.ok((await all(client.networks.members(id))).some((it) => it.role === "coordinator"));
+  const [synced] = await client.networks.syncMembers(id, [{ member: "varres", role: "observer" }]);
+  assert.deepEqual([synced?.result, synced?.role], ["invited", "observer"]);
+
+  const update = await client.updates.create({ ...draft("I nettverket"), networks: [id], publish: true });
+  await client.networks.removeItem(id, "updates", update.id, "Utenfor");
+  assert.deepEqual((await client.updates.get(update.id)).removedFrom, [{ network: id, reason: "Utenfor" }]);
 }
 
 async function offers(activity: string) {

@@ -77,6 +77,12 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         Assert.Equal("left", (await networks.LeaveAsync(id, "sagatun")).State);
         Assert.Equal("active", (await networks.AcceptAsync(id, "kbt")).State);
         Assert.True(await networks.MembersAsync(id).AnyAsync(it => it.Role == "coordinator"));
+        var synced = Assert.Single(await networks.SyncMembersAsync(id, [new("varres", "observer")]));
+        Assert.Equal(("invited", "observer"), (synced.Result, synced.Role));
+
+        var update = await _client.Updates.CreateAsync(Draft("I nettverket") with { Networks = [id], Publish = true });
+        await networks.RemoveItemAsync(id, "updates", update.Id, "Utenfor");
+        Assert.Equal([new(id, "Utenfor")], (await _client.Updates.GetAsync(update.Id)).RemovedFrom!);
     }
 
     private async Task CallOffers(string activity)

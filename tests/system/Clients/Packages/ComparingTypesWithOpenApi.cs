@@ -30,6 +30,8 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         [typeof(NetworkChange)] = "NetworkPatch",
         [typeof(Membership)] = "MembershipResponse",
         [typeof(NewMembership)] = "MembershipRequest",
+        [typeof(MemberRole)] = "SyncMemberRequest",
+        [typeof(SyncedMember)] = "SyncedMemberResponse",
         [typeof(CurrentKey)] = "CurrentKeyResponse",
         [typeof(Registration)] = "RegistrationResponse",
         [typeof(NewRegistration)] = "RegistrationRequest",

@@ -48,7 +48,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
     private async Task Mirror(string owner, Func<string, IClientDriver> driver)
     {
         using var leader = await LeaderOfNew(owner);
-        Post[] posts = [PostOf(1), PostOf(2), PostOf(3), PostOf(4) with { Image = null }];
+        Post[] posts = [PostOf(1), PostOf(2), PostOf(3), PostOf(4) with { Id = "https://senteret.example/bl%c3%a5/", Image = null }];
         var key = await KeyFrom("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
         await driver(key).Mirror(owner, posts);
         var position = await sandbox.Public.ToTheEnd("/v1/changes?limit=100");
