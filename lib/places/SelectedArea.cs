@@ -7,6 +7,8 @@ namespace NetworkBackend.Places;
 /// <param name="InCounties">Counties.</param>
 internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, ImmutableArray<string> InCounties)
 {
+    private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+
     /// <summary>The place, if there is nothing else.</summary>
     public SoughtPlace? OnlyPlace => this is { Around: [var only], InCounties: [] } ? only : null;
 
@@ -31,11 +33,15 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
         && (Around.Any(it => it.Place.DistanceTo(place) <= Whereabouts.Reach)
             || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.All.CountyOf(place))));
 
-    /// <summary>Null unless every part is a county or a place.</summary>
+    /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>
+    public bool HasFewerThan(string text) => Around.Length + InCounties.Length < Parts(text).Distinct().Count();
+
+    /// <summary>Null if the text is no list of counties and places. An unknown name among several known ones is left out.</summary>
     private static SelectedArea? OfList(string text)
     {
         List<SoughtPlace> places = [];
         List<string> counties = [];
+        var hasUnknown = false;
         foreach (var part in Parts(text))
         {
             var sought = Whereabouts.Sought(part);
@@ -44,23 +50,25 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
             {
                 counties.AddRange(named);
             }
-            else if (sought is { IsArea: false } && (!sought.IsGuess || part.All(char.IsLetter)))
+            else if (sought is not null && (!sought.IsGuess || !part.Any(char.IsDigit)))
             {
                 places.Add(sought);
             }
             else
             {
-                return null;
+                hasUnknown = true;
             }
         }
 
-        return places.Count + counties.Count == 0 ? null : new([.. places.DistinctBy(it => it.Place)], [.. counties.Distinct()]);
+        var isList = counties.Count > 0 || places.Count > 1;
+        var isStreetAddress = hasUnknown && text.Any(char.IsDigit);
+        return isList && !isStreetAddress ? new([.. places.DistinctBy(it => it.Place)], [.. counties.Distinct()]) : null;
     }
 
     /// <summary>A county after one of its places only says which place is meant: <c>Os, Innlandet</c>.</summary>
     private static IEnumerable<string> Parts(string text)
     {
-        Queue<string> parts = new(text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
+        Queue<string> parts = new(text.Split([',', ';'], Trimmed).SelectMany(SplitAtConjunction));
         while (parts.TryDequeue(out var part))
         {
             var hasCounty = parts.TryPeek(out var next) && Whereabouts.Sought(next) is { IsArea: true }
@@ -68,6 +76,17 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
             yield return hasCounty ? $"{part}, {parts.Dequeue()}" : part;
         }
     }
+
+    /// <summary>Some names have the word themselves: <c>Møre og Romsdal</c>, <c>Evje og Hornnes</c>.</summary>
+    private static string[] SplitAtConjunction(string text)
+    {
+        var halves = text.Split([" og ", " and "], Trimmed);
+        var isList = halves.Length > 1 && !IsName(text) && halves.All(IsName);
+        return isList ? halves : [text];
+    }
+
+    private static bool IsName(string text) =>
+        !Counties.Named(text).IsEmpty || !PlaceList.All.Named(PlaceSpelling.KeyOf(text)).IsEmpty;
 
     /// <summary>The guess for a misspelt county is one of its towns.</summary>
     private static ImmutableArray<string> CountiesOf(string text, SoughtPlace? guess)

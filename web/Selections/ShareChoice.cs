@@ -36,6 +36,17 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
     public ImmutableArray<string> OtherPlaces => Selection.Place is { } place ? SelectedArea.Of(place)?.OnlyPlace?.Others ?? [] : [];
 
+    /// <summary>The places that count, if more were typed; otherwise null.</summary>
+    public string? FewerPlaces
+    {
+        get
+        {
+            var typed = Selection.Place;
+            var area = typed is null ? null : SelectedArea.Of(typed);
+            return area is not null && area.HasFewerThan(typed!) ? area.Name : null;
+        }
+    }
+
     /// <summary>Forms also send empty fields, and links from another list parameters that this one lacks. Both are left out.</summary>
     public static ShareChoice Of(PublicList list, ILookup<string, string> query) => new(
         list,

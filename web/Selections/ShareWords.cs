@@ -122,6 +122,11 @@ internal static class ShareWords
         public string ContactTheCentres => words["Kontakt sentrene", "Kontakt sentera", "Contact the centres"];
         public string MoreOfTheList => words["Vis flere", "Vis fleire", "Show more"];
 
+        public string OnlyThesePlaces(string places) => words[
+            $"Lista tar bare utgangspunkt i {places}. Resten av det du skrev, ligger like ved eller er ukjent.",
+            $"Lista tek berre utgangspunkt i {places}. Resten av det du skreiv, ligg like ved eller er ukjent.",
+            $"The list is based only on {places}. The rest of what you entered is close by, or unknown."];
+
         public string HaveAnswered(string centres, string issuer) =>
             $"{centres} {words["har svart på høringen fra", "har svara på høyringa frå", "responded to the consultation from"]} {issuer}.";
 
@@ -131,7 +136,7 @@ internal static class ShareWords
             "centre" => words["Sentre", "Senter", "Centres"],
             "member" => words["Medlemmer", "Medlemmer", "Members"],
             "network" => words["Nettverk", "Nettverk", "Networks"],
-            "region" => words["Region", "Region", "Region"],
+            "region" => words["Regionen til senteret", "Regionen til senteret", "The centre’s region"],
             "place" => words["I nærheten av", "I nærleiken av", "Near"],
             "county" => words["Fylker", "Fylke", "Counties"],
             "forWhom" => words["Tilbud og ressurser for", "Tilbod og ressursar for", "Offerings and materials for"],

@@ -15,6 +15,14 @@ public sealed class SelectingAnArea
     [InlineData("Trondheim, Namsoss,", "Trondheim Namsos", "")]
     [InlineData("Bodø, Narvik kommune, Mo i Rana", "Bodø Narvik Mo i Rana", "")]
     [InlineData("Os, Innlandet, Bergen", "Os Bergen", "")]
+    [InlineData("Trondheim og Namsos", "Trondheim Namsos", "")]
+    [InlineData("Trondheim;Namsos", "Trondheim Namsos", "")]
+    [InlineData("Bodø, Narvik og Alta", "Bodø Narvik Alta", "")]
+    [InlineData("Trondheim, Xyzzyq, Namsos", "Trondheim Namsos", "")]
+    [InlineData("Hamar, Lofoten", "Hamar Svolvær", "")]
+    [InlineData("Våler kommune, Bergen", "Våler Bergen", "")]
+    [InlineData("Nordland og Troms", "", "Nordland Troms")]
+    [InlineData("Møre og Romsdal, Vestland", "", "Møre og Romsdal Vestland")]
     [InlineData("2317,7800", "Hamar Namsos", "")]
     [InlineData("Bergen, Trøndelag", "Bergen", "Trøndelag")]
     [InlineData("trondelag fylke", "", "Trøndelag")]
@@ -28,6 +36,15 @@ public sealed class SelectingAnArea
         var area = SelectedArea.Of(text)!;
         Assert.Equal((places, counties), (string.Join(' ', area.Around.Select(it => it.Place.Name)), string.Join(' ', area.InCounties)));
     }
+
+    [Theory]
+    [InlineData("Hamar, Gjøvik", true)]
+    [InlineData("Hamar, Xyzzyq", true)]
+    [InlineData("Hamar, Bergen", false)]
+    [InlineData("Os, Innlandet", false)]
+    [InlineData("Evje og Hornnes", false)]
+    public void knows_when_a_name_adds_nothing(string text, bool hasFewer) =>
+        Assert.Equal(hasFewer, SelectedArea.Of(text)!.HasFewerThan(text));
 
     [Fact]
     public void has_every_place_in_a_county() =>

@@ -1,0 +1,28 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Selections;
+
+[Collection("gateway")]
+public sealed class ChoosingAnAgenda(RunningGateway gateway)
+{
+    [Fact]
+    public async Task has_one_box_for_relatives_and_the_counties_in_view()
+    {
+        using Visitor webmaster = new(gateway.Public.Http.BaseAddress!);
+        await webmaster.Open("/del?list=activities&forWhom=relatives&county=Troms");
+
+        Assert.Single(webmaster.Page.QuerySelectorAll("label"), it => it.TextContent == "Pårørende");
+        Assert.NotNull(webmaster.Page.QuerySelector("form > fieldset [name=county][checked]"));
+        Assert.Null(webmaster.Page.QuerySelector("form details[open]"));
+    }
+
+    [Fact]
+    public async Task is_told_of_a_place_that_does_not_count()
+    {
+        using Visitor webmaster = new(gateway.Public.Http.BaseAddress!);
+        await webmaster.Open("/del?list=activities&place=Hamar,Xyzzyq,Namsos");
+
+        Assert.Contains("bare utgangspunkt i Hamar, Namsos.", webmaster.Text, StringComparison.Ordinal);
+    }
+}
