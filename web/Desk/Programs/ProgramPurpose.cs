@@ -9,19 +9,21 @@ namespace NetworkBackend.Web.Desk.Programs;
 /// <summary>What a leader wants a program to do, and the narrowest scopes for that.</summary>
 /// <param name="Value">Its value in the form.</param>
 /// <param name="Name">Its text.</param>
+/// <param name="Guide">The page of the integrators' manual to begin with.</param>
 /// <param name="Scopes">The scopes of its key, which has the role of an editor.</param>
-internal sealed record ProgramPurpose(string Value, Func<DeskWords, string> Name, params ImmutableArray<string> Scopes)
+internal sealed record ProgramPurpose(
+    string Value, Func<DeskWords, string> Name, string Guide, params ImmutableArray<string> Scopes)
 {
-    private static readonly ProgramPurpose offerings = new("tilbud", words => words.ToKeepOfferings, "offerings.write");
+    private static readonly ProgramPurpose offerings = new("tilbud", words => words.ToKeepOfferings, "offerings", "offerings.write");
 
     private static readonly ImmutableArray<ProgramPurpose> all =
     [
-        new("nettsted", words => words.ToSendPosts, "updates.write", "updates.publish", "pictures.write", "files.write"),
-        new("endringer", words => words.ToHearOfChanges, "webhooks.read", "webhooks.write"),
-        new("aktiviteter", words => words.ToKeepActivities, "activities.write"),
+        new("nettsted", words => words.ToSendPosts, "mirror", "updates.write", "updates.publish", "pictures.write", "files.write"),
+        new("endringer", words => words.ToHearOfChanges, "webhooks", "webhooks.read", "webhooks.write"),
+        new("aktiviteter", words => words.ToKeepActivities, "activities", "activities.write"),
         offerings,
-        new("pamelding", words => words.ToRegisterPeople, "registrations.write"),
-        new("deltakere", words => words.ToReadParticipants, "registrations.write", "registrations.read"),
+        new("pamelding", words => words.ToRegisterPeople, "activities", "registrations.write"),
+        new("deltakere", words => words.ToReadParticipants, "activities", "registrations.write", "registrations.read"),
     ];
 
     public static ImmutableArray<ProgramPurpose> For(DeskContext at) => at.IsCentre ? all : all.Remove(offerings);
