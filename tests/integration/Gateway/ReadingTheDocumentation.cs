@@ -77,6 +77,15 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task gives_the_limits_of_a_list_and_of_its_items()
+    {
+        var rows = (await Pages())["/docs/external-updates"].QuerySelectorAll("tr");
+        var topics = rows.First(it => it.QuerySelector("th")?.TextContent == "topics");
+
+        Assert.Equal("minimum length 1, maximum length 64, up to 10 items", topics.QuerySelector("small")!.TextContent);
+    }
+
+    [Fact]
     public async Task says_what_it_is_that_there_is_not() => (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
 
     [Fact]

@@ -11,8 +11,7 @@ internal sealed class FieldTable(JsonElement document)
     private static readonly (string Rule, string Says)[] limits =
     [
         ("minLength", "minimum length {0}"), ("maxLength", "maximum length {0}"), ("minimum", "from {0}"), ("maximum", "to {0}"),
-        ("minItems", "at least {0}"),
-        ("maxItems", "at most {0}"), ("pattern", "{0}"),
+        ("pattern", "{0}"),
     ];
 
     /// <summary>Resolves a reference; any other schema is returned unchanged.</summary>
@@ -89,7 +88,7 @@ internal sealed class FieldTable(JsonElement document)
 
         var plain = Plain(schema);
         var type = plain.TryGetProperty("type", out var types) ? types.ValueKind == JsonValueKind.Array
-            ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).Order(StringComparer.Ordinal).Reverse()) : types.GetString()!
+            ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null")) : types.GetString()!
             : "anything";
         var format = plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time" ? $", {form}" : "";
         return $"{type}{(schema.TryGetProperty("oneOf", out _) ? " or null" : "")}{format}";
