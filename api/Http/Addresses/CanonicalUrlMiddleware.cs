@@ -15,7 +15,7 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     public Task InvokeAsync(HttpContext http)
     {
         var request = http.Request;
-        if (!IsPlain(request.Path.Value))
+        if (!IsPlain(request.Path.Value) && !ExternalIdPath.Matches(request.Path.Value!))
         {
             if (PageWithoutSlash(request) is not { } page)
             {

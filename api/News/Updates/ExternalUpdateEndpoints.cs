@@ -1,4 +1,5 @@
 using NetworkBackend.Api.Http;
+using NetworkBackend.Api.Http.Addresses;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
@@ -11,26 +12,27 @@ namespace NetworkBackend.Api.Updates;
 
 internal sealed class ExternalUpdateEndpoints : IEndpoints
 {
-    private const int LongestId = 200;
+    private const int LongestId = 500;
 
     private static readonly Problem invalidId = new(
-        422, "update.external_id", "Use an `externalId` of at most 200 characters without control characters, such as the post's number.");
+        422, "update.external_id", "Use an `externalId` of 1 to 500 characters without control characters, such as the post's number.");
 
     public static ApiChapter Chapter { get; } = new("External updates", "Posts of your own website, mirrored as updates under your ids.");
 
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/external-updates").Under(Chapter);
-        group.MapPut("/{owner}/{externalId}", Put).Is(ExternalUpdateOperations.Put);
-        group.MapMethods("/{owner}/{externalId}", Endpoints.Read, Get).Is(ExternalUpdateOperations.Get);
-        group.MapDelete("/{owner}/{externalId}", Delete).Is(ExternalUpdateOperations.Delete);
+        var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalId);
+        posts.MapPut("/{externalId}", Put).Is(ExternalUpdateOperations.Put);
+        posts.MapMethods("/{externalId}", Endpoints.Read, Get).Is(ExternalUpdateOperations.Get);
+        posts.MapDelete("/{externalId}", Delete).Is(ExternalUpdateOperations.Delete);
         group.MapMethods("/{owner}", Endpoints.Read, List).Is(ExternalUpdateOperations.List);
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(
         OrganisationId owner, string externalId, Write<ExternalUpdateRequest> write, IGrainFactory grains, CancellationToken cancellation)
     {
-        if (externalId.Length > LongestId || externalId.Any(char.IsControl))
+        if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > LongestId || externalId.Any(char.IsControl))
         {
             return invalidId;
         }
@@ -62,6 +64,13 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     {
         var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
         return found.ToResult(all => page.Of(all, it => it.Id.Value, SummaryOf));
+    }
+
+    /// <summary>The external id is the second parameter of each handler.</summary>
+    private static ValueTask<object?> DecodeExternalId(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        call.Arguments[1] = ExternalIdPath.IdOf(call.HttpContext);
+        return next(call);
     }
 
     private static async Task<IUpdateGrain> Find(

@@ -24,11 +24,13 @@ internal static class ExternalUpdateOperations
 
     public static ApiRule Mirroring => new([Put], """
         Send every post as often as you like, without `If-Match` or `Idempotency-Key`. `result` says what happened. The
-        `externalId` belongs to the owner, so it also holds with another API key. It has up to 200 characters, without `/`,
-        `\` and `%`, and letter case counts. Publishing, and changing what is published, also need `updates.publish`.
+        `externalId` belongs to the owner, so it also holds with another API key. It has up to 500 characters, and letter
+        case counts. It can be a URL: percent-encode it, also its slashes. Publishing, and changing what is published, also
+        need `updates.publish`. A member organisation has to name one of its `networks`.
 
         Once the update was edited, withdrawn or erased at the desk or under `/v1/updates`, it is `locked`: this request
         changes nothing, and returns `200` with the result `ignored`. A post with a text that was erased is ignored too.
+        Publishing a draft, deleting a picture or erasing only an earlier revision does not lock the update.
 
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
         that has removed the update is left out. If you send back what you read, give `files` as ids, and add
@@ -37,7 +39,8 @@ internal static class ExternalUpdateOperations
 
     public static ApiRule Withdrawing => new([Delete], """
         A later `PUT` undoes this withdrawal, and no other. An update that staff have edited is withdrawn too, and then
-        stays withdrawn. The texts are not erased: staff can still read them.
+        stays withdrawn. The texts are not erased: staff can still read them. Meanwhile, co-publishers can take their
+        names off it, and coordinators their network.
         """);
 
     public static ApiRule Uploading => new([PictureOperations.UploadPicture, FileOperations.UploadFile], """

@@ -6,12 +6,18 @@ namespace NetworkBackend.Api.Updates;
 
 /// <summary>A date, or a time with or without an offset. Empty stands for none.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class OriginalDateAttribute()
-    : RegularExpressionAttribute(@"^(\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:\d{2})?)?)?$")
+internal sealed class OriginalDateAttribute : RegularExpressionAttribute
 {
+    private const string Form = @"^(\d{4}-\d{2}-\d{2}([T ]\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:?\d{2})?)?)?$";
+
+    public OriginalDateAttribute() : base(Form) =>
+        ErrorMessage = "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
+
     /// <summary>An hour that came twice is not refused: nobody could say which it was, and it only sorts old news.</summary>
     public static DateTimeOffset? Read(string? text)
     {
+        // WordPress and SQL write a space before the time.
+        text = text?.Replace(' ', 'T');
         if (!Moment.TryParse(text, out var moment) && !Moment.TryParse($"{text}T00:00", out moment))
         {
             return null;
@@ -21,6 +27,4 @@ internal sealed class OriginalDateAttribute()
     }
 
     public override bool IsValid(object? value) => base.IsValid(value) && (value is "" || Read(value as string) is not null);
-
-    public override string FormatErrorMessage(string name) => "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
 }

@@ -56,11 +56,14 @@ internal sealed partial record Update
         }
 
         var before = Others.FirstOrDefault(it => it.Id == centre);
+
+        // A mirrored post can return, and must not bring back the name of a centre that has said no meanwhile.
+        var leavesBeforeReturn = IsWithdrawnAtSource && answer != ConsentAnswer.Accept;
         return (before?.Consent, answer) switch
         {
             _ when centre == Owner => UpdateRefusals.OwnerStands,
             (null, _) => UpdateRefusals.NotInvited,
-            _ when State == UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
+            _ when State == UpdateState.Withdrawn && !leavesBeforeReturn => UpdateRefusals.IsWithdrawn,
             _ when State == UpdateState.Merged => UpdateRefusals.IsMerged,
             (_, ConsentAnswer.Accept) when read < LastNewContent => UpdateRefusals.HasNewContent,
             (ConsentState.Accepted, ConsentAnswer.Decline) => UpdateRefusals.HasAccepted,

@@ -37,7 +37,8 @@ internal sealed partial record Update
             return Decision.AlreadySo;
         }
 
-        if (State != UpdateState.Published || !Said.Networks.Contains(removed.Network))
+        var mayReturn = IsWithdrawnAtSource && Published is not null;
+        if ((State != UpdateState.Published && !mayReturn) || !Said.Networks.Contains(removed.Network))
         {
             return NetworkRefusals.NoSuchItem;
         }

@@ -120,6 +120,54 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task returns_without_a_centre_and_a_network_that_left_while_it_was_deleted()
+    {
+        var other = await gateway.Centre();
+        var network = await gateway.Network();
+        var members = new[] { new { member = centre, role = "member" } };
+        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
+        var post = new { texts = Texts("Tur"), inviteCentres = new[] { other }, networks = new[] { network } };
+        var id = (await program.Put($"{Posts}/17", post)).Text("id");
+        var consent = $"/v1/updates/{id}/consents/{other}";
+        await gateway.Operator.Post(consent, new { answer = "accept" });
+        await program.Delete($"{Posts}/17");
+
+        (await gateway.Operator.Post(consent, new { answer = "withdraw" })).IsStatus(200);
+        (await gateway.Operator.Post(consent, new { answer = "accept" })).IsProblem(409, "update.is_withdrawn");
+        (await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })).IsStatus(204);
+        Assert.Empty(await Titles());
+        await program.Put($"{Posts}/17", post);
+
+        Assert.Equal(["Tur"], await Titles());
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{other}")).Items);
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/networks/{network}")).Items);
+    }
+
+    [Fact]
+    public async Task takes_urls_as_ids_and_keeps_similar_ones_apart()
+    {
+        string[] ids = ["https://senteret.example/?p=17", "/2021/bl%c3%a5/", "/2021/blå/", "a/b", "a%2Fb", @"a\b", "a/../b"];
+        foreach (var id in ids)
+        {
+            var encoded = Uri.EscapeDataString(id);
+            (await Send("Tur", encoded)).IsStatus(201);
+            Assert.Equal(id, (await program.Get($"{Posts}/{encoded}")).Text("externalId"));
+            (await program.Delete($"{Posts}/{encoded}")).IsStatus(204);
+        }
+
+        var listed = (await program.Get(Posts)).Items.Select(it => it.GetProperty("externalId").GetString());
+        Assert.Equal(ids.Order(), listed.Order());
+        (await Send("Tur", "%20")).IsProblem(422, "update.external_id");
+    }
+
+    [Theory]
+    [InlineData("2021-05-17 12:00:00", "2021-05-17T10:00:00")]
+    [InlineData("2021-05-17T12:00:00+0100", "2021-05-17T11:00:00")]
+    [InlineData("17.05.2021", "must be a date, e.g. 2021-05-17")]
+    public async Task reads_a_websites_date_or_says_how_to_write_it(string date, string expected) =>
+        Assert.Contains(expected, (await Send("Tur", date: date)).Json.GetRawText(), StringComparison.Ordinal);
+
+    [Fact]
     public async Task publishes_nothing_without_the_permission()
     {
         await Send("Tur");
