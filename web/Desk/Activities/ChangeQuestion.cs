@@ -45,7 +45,9 @@ public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> 
             people.Add(await AffectedPeople.Of(request, activity, participants, cancellation));
         }
 
+        // The answer has the number of the form, so that saving also ends the text that is kept meanwhile.
+        var at = request.HasFormNumber ? request.At with { FormNumber = request.Line("nr", 100) } : request.At;
         ChangeQuestion question = new(request.Path, [.. people]);
-        return people.Count == 0 ? null : await renderer.Desk<AffectedPeoplePage>(request.At, question);
+        return people.Count == 0 ? null : await renderer.Desk<AffectedPeoplePage>(at, question);
     }
 }

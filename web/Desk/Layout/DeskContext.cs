@@ -111,7 +111,7 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     public DeskContext With(string? error) => this with { Error = error };
 
     /// <summary>A random number in every form of the page, which makes repeated submissions idempotent.</summary>
-    public string FormNumber { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
+    public string FormNumber { get; init; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 }
 
 /// <summary>Paths of the desk that belong to no organisation. Those of an organisation begin with <see cref="DeskContext.Home"/>.</summary>

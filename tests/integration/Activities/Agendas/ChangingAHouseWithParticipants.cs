@@ -26,6 +26,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         Assert.Contains("Strogata", await gateway.Behind(link), StringComparison.Ordinal);
 
         await staff.Press("Samme sted, bare rettet");
+        Assert.DoesNotContain("Du skrev også", staff.Text, StringComparison.Ordinal);
         Assert.DoesNotMatch("Strogata|Endret etter", await gateway.Behind(link));
 
         await staff.Press("Lagre", ("adresse", "Nyveien 5, 2317 Hamar"));
