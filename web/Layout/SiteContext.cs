@@ -49,6 +49,9 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
         Names.ExceptBy(Centres.Concat(ClosedCentres).Select(it => it.Id), it => it.Key).Select(it => (it.Key, it.Value))
             .OrderBy(it => it.Value, StringComparer.CurrentCulture);
 
+    /// <summary>The telephone numbers of member organisations.</summary>
+    public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } = ImmutableDictionary<OrganisationId, string?>.Empty;
+
     /// <summary>The logos of centres and members. Empty during an outage, when no picture can be served.</summary>
     public ImmutableDictionary<OrganisationId, ShownPicture> Logos { get; init; } = ImmutableDictionary<OrganisationId, ShownPicture>.Empty;
 

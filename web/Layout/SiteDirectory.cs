@@ -28,6 +28,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         }
 
         at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
+        at = at with { MemberTelephones = names.MemberTelephones };
         return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
     }
 
@@ -41,9 +42,10 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
             .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
         var logos = centres.Select(it => (it.Id, it.Profile.Logo)).Concat((await members).Select(it => (it.Id, it.Profile.Logo)));
         var networkLogos = (await networks).Select(it => (it.Id, it.Profile.Logo));
+        var telephones = (await members).ToImmutableDictionary(it => it.Id, it => it.Profile.Telephone);
         return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
             await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation),
-            await Find(logos, cancellation), await Find(networkLogos, cancellation));
+            await Find(logos, cancellation), await Find(networkLogos, cancellation), telephones);
     }
 
     /// <summary>The logos that are not deleted.</summary>
@@ -57,5 +59,5 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private sealed record Names(
         (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
         ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions, ImmutableDictionary<OrganisationId, ShownPicture> Logos,
-        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos);
+        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones);
 }

@@ -23,7 +23,7 @@ internal static class FixedPageWords
 
             ## Hvem har ansvaret?
 
-            Senteret som arrangerer, har ansvaret for det som står om deg. Er det flere som arrangerer, har de ansvaret sammen. [Her finner du alle sentrene](/kontakt).
+            Senteret eller organisasjonen som arrangerer, har ansvaret for det som står om deg. Er det flere som arrangerer, har de ansvaret sammen. [Her finner du alle sentrene](/kontakt).
 
             ## Hva kan du be om?
 
@@ -50,7 +50,7 @@ internal static class FixedPageWords
 
             ## Kven har ansvaret?
 
-            Senteret som arrangerer, har ansvaret for det som står om deg. Er det fleire som arrangerer, har dei ansvaret saman. [Her finn du alle sentera](/nn/kontakt).
+            Senteret eller organisasjonen som arrangerer, har ansvaret for det som står om deg. Er det fleire som arrangerer, har dei ansvaret saman. [Her finn du alle sentera](/nn/kontakt).
 
             ## Kva kan du be om?
 
@@ -77,7 +77,7 @@ internal static class FixedPageWords
 
             ## Who is responsible?
 
-            The centre that organises an activity is responsible for what is held about you. If several organise it, they are responsible together. [Here are all the centres](/en/kontakt).
+            The centre or organisation that holds an activity is responsible for what is held about you. If several organise it, they are responsible together. [Here are all the centres](/en/kontakt).
 
             ## What can you ask for?
 

@@ -1,9 +1,11 @@
+using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Networks;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
@@ -30,8 +32,15 @@ internal sealed record WaitingResponse(
     string Type, string Title, DateTimeOffset? Deadline, ConsultationId? Consultation, ActivityId? Activity, SourceId? Source, UpdateId? Update,
     OrganisationId? AskedBy, OfferingId? Offering, NetworkId? Network)
 {
+    /// <summary>Which network has removed an offering or a joint text, and why. Other tasks lack the field.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NetworkRemovalResponse? RemovedFrom { get; private init; }
+
     public static WaitingResponse From(WaitingTask it) =>
-        new(it.Type, it.Title, it.Deadline, it.Consultation, it.Activity, it.Source, it.Update, it.AskedBy, it.Offering, it.Network);
+        new(it.Type, it.Title, it.Deadline, it.Consultation, it.Activity, it.Source, it.Update, it.AskedBy, it.Offering, it.Network)
+        {
+            RemovedFrom = it.Removal is { } removal ? new(removal.Network, removal.Reason) : null,
+        };
 }
 
 internal sealed class WaitingEndpoints : IEndpoints

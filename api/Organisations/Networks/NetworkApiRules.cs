@@ -41,4 +41,12 @@ internal static class NetworkApiRules
         The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
         `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
         """);
+
+    public static ApiRule RemovingOthers => new([NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation], """
+        The item keeps its page, but can never name the network again in `shownIn` or `network`. The announcement of a
+        joint text leaves the network, too.
+
+        The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
+        staff acknowledge that task at the desk.
+        """);
 }

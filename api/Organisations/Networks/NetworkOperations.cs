@@ -38,4 +38,12 @@ internal static class NetworkOperations
 
     public static Operation RemoveActivity { get; } = Operation.Write(
         "removeActivityFromNetwork", "Removes a network from a published activity for good.", "networks.write", 204).For(leadersOfCoordinator);
+
+    public static Operation RemoveOffering { get; } = Operation.Write(
+        "removeOfferingFromNetwork", "Removes a network from a published offering for good.", "networks.write", 204)
+        .For(leadersOfCoordinator);
+
+    public static Operation RemoveConsultation { get; } = Operation.Write(
+        "removeConsultationFromNetwork", "Removes a network from a consultation and its joint text for good.", "networks.write", 204)
+        .For(leadersOfCoordinator);
 }

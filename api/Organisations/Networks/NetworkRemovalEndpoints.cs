@@ -4,7 +4,9 @@ using NetworkBackend.Activities;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Networks;
@@ -30,6 +32,8 @@ internal static class NetworkRemovalEndpoints
     {
         networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
         networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivity).Is(NetworkOperations.RemoveActivity);
+        networks.MapPost("/{id}/offerings/{offering}/remove", RemoveOffering).Is(NetworkOperations.RemoveOffering);
+        networks.MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation).Is(NetworkOperations.RemoveConsultation);
     }
 
     private static async Task<ApiResult<NoContent>> RemoveUpdate(
@@ -39,4 +43,18 @@ internal static class NetworkRemovalEndpoints
     private static async Task<ApiResult<NoContent>> RemoveActivity(
         NetworkId id, ActivityId activity, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Activity(activity).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
+
+    private static async Task<ApiResult<NoContent>> RemoveOffering(
+        NetworkId id, OfferingId offering, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var removed = await grains.Offering(offering).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        return removed.ToResult(_ => NoContent.It);
+    }
+
+    private static async Task<ApiResult<NoContent>> RemoveConsultation(
+        NetworkId id, ConsultationId consultation, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var removed = await grains.Consultation(consultation).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        return removed.ToResult(_ => NoContent.It);
+    }
 }

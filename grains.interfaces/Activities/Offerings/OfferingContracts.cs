@@ -195,7 +195,7 @@ public sealed partial record OfferingDays(ImmutableArray<Occurrence> Dates, Immu
 
 /// <summary>Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.</summary>
 [Alias("offering"), GrainKey<OfferingId>('v')]
-public interface IOfferingGrain : IActsWhenDue
+public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 {
     /// <summary>Creates the offering, as a draft or published. For the centre's editors. Idempotent.</summary>
     [Alias("create")] Task<Outcome<OfferingView>> Create(

@@ -3,6 +3,7 @@ using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Consultations;
@@ -10,7 +11,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>A public consultation, and the joint response that centres write to it. Keyed by <see cref="ConsultationId"/>.</summary>
 /// <remarks>Callers who do not participate in a response get "not found" for it. After submission they can read the submission and the final text.</remarks>
 [Alias("consultation"), GrainKey<ConsultationId>('h')]
-public interface IConsultationGrain : ITells, IActsWhenDue
+public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwork
 {
     /// <summary>Adds a consultation, in state <c>discovered</c>.</summary>
     [Alias("discover")] Task<Outcome<ConsultationView>> Discover(Command command, NewConsultation consultation, CancellationToken cancellation);

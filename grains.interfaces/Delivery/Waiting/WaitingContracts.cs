@@ -39,6 +39,10 @@ public sealed partial record WaitingTask(
     [Id(1)]
     public NetworkId? Network { get; init; }
 
+    /// <summary>Which network has removed an offering or a joint text, and why.</summary>
+    [Id(2)]
+    public NetworkRemoval? Removal { get; init; }
+
     /// <summary>The kind of the joint text, if the task is about one.</summary>
     [Id(5)]
     public JointTextKind TextKind { get; init; }
@@ -128,7 +132,7 @@ public static class WaitingTypes
     /// <summary>Answer the applications to a network that the organisation coordinates.</summary>
     public const string Application = "membership.applied";
 
-    /// <summary>Read why a coordinator removed its network from the organisation's update or activity.</summary>
+    /// <summary>Read why a coordinator removed its network from one of the organisation's items.</summary>
     public const string NetworkRemoved = "network.removed";
 
     /// <summary>Accept or decline to co-publish another centre's update.</summary>

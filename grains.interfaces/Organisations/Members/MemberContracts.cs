@@ -24,6 +24,7 @@ public readonly partial record struct OrganisationId(string Value);
 /// <param name="Site">The URL of its website.</param>
 /// <param name="RecoveryContacts">Its recovery contacts, and how to reach them. A change erases the earlier text.</param>
 /// <param name="Logo">Its logo. In a change, null keeps the current one and an empty id removes it.</param>
+/// <param name="Telephone">The number that people ring about its activities. A change erases the earlier one.</param>
 [GenerateSerializer, Immutable, Alias("member-profile")]
 public sealed partial record MemberProfile(
     string Kind,
@@ -38,7 +39,9 @@ public sealed partial record MemberProfile(
     string? Site = null,
     [Text(4000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
     string? RecoveryContacts = null,
-    PictureId? Logo = null);
+    PictureId? Logo = null,
+    [Text(40, ErasedBy.Change, Kind = TextKind.Telephone, Public = true, KeptIfOmitted = true)]
+    string? Telephone = null);
 
 /// <summary>A member organisation, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>

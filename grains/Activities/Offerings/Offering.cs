@@ -18,6 +18,8 @@ namespace NetworkBackend.Offerings;
 [JsonDerivedType(typeof(OfferingChecked), "offering.checked")]
 [JsonDerivedType(typeof(OfferingCounted), "offering.counted")]
 [JsonDerivedType(typeof(OfferingTidied), "offering.tidied")]
+[JsonDerivedType(typeof(OfferingNetworkRemoved), "offering.network_removed")]
+[JsonDerivedType(typeof(OfferingRemovalSeen), "offering.removal_seen")]
 internal abstract record OfferingEvent;
 
 /// <param name="Owner">The centre that it belongs to.</param>
@@ -39,7 +41,7 @@ internal sealed record OfferingCounted(DateOnly Day, int? People) : OfferingEven
 internal sealed record OfferingTidied(DateOnly On) : OfferingEvent;
 
 /// <summary>The state of an offering.</summary>
-internal sealed record Offering
+internal sealed partial record Offering
 {
     public static Offering None { get; } = new();
 
@@ -90,7 +92,7 @@ internal sealed record Offering
     public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
     {
         var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
-        return Error(by) is { } refusal ? refusal
+        return (Error(by) ?? CheckNetworks(facts)) is { } refusal ? refusal
             : complete == Facts ? Decision.AlreadySo
             : new OfferingWritten(Owner, complete, now);
     }
@@ -171,6 +173,8 @@ internal sealed record Offering
             Counts = [.. Counts.Where(one => one.Day != it.Day).Concat(it.People is { } people ? [new(it.Day, people)] : []).OrderBy(one => one.Day)],
         },
         OfferingTidied it => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(it.On) } },
+        OfferingNetworkRemoved it => After(it),
+        OfferingRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
         _ => this,
     };
 

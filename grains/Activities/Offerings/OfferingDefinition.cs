@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -18,7 +19,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public Offering Empty => Offering.None;
 
-    public ImmutableArray<string> Tables { get; } = ["offering_row", "change", "member_change", Deadlines.Table, SearchDocument.Table];
+    public ImmutableArray<string> Tables { get; } =
+        ["offering_row", "change", "member_change", Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
 
     public ImmutableArray<string> Writing { get; } = ["offering.written"];
 
@@ -36,6 +38,8 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         OfferingChecked => $"checked the offering {id}",
         OfferingCounted => $"counted who came to the offering {id}",
         OfferingTidied => $"forgot past exceptions of the offering {id}",
+        OfferingNetworkRemoved it => $"removed the offering {id} from the network {it.Network}",
+        OfferingRemovalSeen it => $"read why the network {it.Network} removed the offering {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
     };
 
@@ -55,6 +59,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """),
             .. Change(it),
+            .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
             .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),
             .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
         ];
@@ -66,7 +71,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> it)
     {
-        if (it.Change is OfferingCounted)
+        if (it.Change is OfferingCounted or OfferingRemovalSeen)
         {
             yield break;
         }

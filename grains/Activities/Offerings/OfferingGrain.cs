@@ -13,7 +13,7 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Offerings;
 
 [GrainType("offering")]
-internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
+internal sealed partial class OfferingGrain(IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
     : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
     protected override DateTimeOffset? NextDue => Journal.Durable.State.Facts?.Times.ForgetsAt;
@@ -142,7 +142,7 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
         await Record(
             new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version), it => it.Tidy(today),
-            AppendExtras.None with { Personal = [ErasedTexts.EraseOthers(Journal.Stream, kept)] }, cancellation);
+            AppendExtras.None with { Personal = [EraseOthers(kept)] }, cancellation);
     }
 
     /// <summary>Checks facts, and stores them.</summary>
@@ -189,7 +189,7 @@ internal sealed class OfferingGrain(IJournal<Offering, OfferingEvent> journal, I
         Command command, OfferingFacts facts, Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide, CancellationToken cancellation)
     {
         var (hashed, texts) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts));
-        AppendExtras extras = AppendExtras.None with { Texts = texts, Personal = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))] };
+        AppendExtras extras = AppendExtras.None with { Texts = texts, Personal = [EraseOthers(texts.Select(it => it.Hash))] };
         return await (await Record(command, it => decide(it, hashed), extras, cancellation)).Then(it => View(it, command.By, cancellation));
     }
 

@@ -18,6 +18,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         var (before, after) = (change.Before, change.After);
         return
         [
+            .. RemovedNetworks.Steps(before.RemovedFrom, after.RemovedFrom),
             .. Removal.When(Ended, before.State == OfferingState.Ended, after.State == OfferingState.Ended),
             .. Removal.When(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.Between(Restriction(before), Restriction(after)),
@@ -34,6 +35,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             Paused => state.Move(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.Parts.Select(it => new NetworkId(it))] }),
             ClosedDayRemovals.Kind => Write(facts with { Times = ClosedDayRemovals.Repeat(facts.Times, removal, context.Today) }),
+            RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
+                new OfferingNetworkRemoved(new(removal.Subject), ReasonHash: null, context.Now),
             _ => Decision.AlreadySo,
         };
 

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -178,6 +179,8 @@ internal sealed partial record Consultation
         },
         ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
         ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
+        ConsultationNetworkRemoved it => After(it),
+        ConsultationRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
         ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
         ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
         ConsultationClosed it => this with { Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline },
@@ -240,6 +243,7 @@ internal sealed partial record Consultation
         : profile is { HeldAt: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
         : profile.Kind == JointTextKind.OpEd && !rule.Equals(Planning.ByHand) ? ConsultationRefusals.NoSchedule
         : !profile.Topics.All(RecoveryTopic.Keys.Contains) ? ConsultationRefusals.UnknownTopic
+        : RemovedFrom.Has(profile.Network) ? NetworkRefusals.Removed
         : !Planning.IsInOrder(rule) ? ConsultationRefusals.PlanOutOfOrder
         : !Planning.CanRemind(rule) ? ConsultationRefusals.RemindersOutOfReach
         : ConsultationProfileFields.All.Check(profile, Profile);

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
@@ -23,7 +24,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public ImmutableArray<string> Tables { get; } = [
         "consultation_row", "consultation_party", "consultation_declined", "response_section", "response_amendment", "response_comment",
         "response_submission", "consultation_label", "notice", "change",
-        Deadlines.Table, SearchDocument.Table];
+        Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
 
     public ImmutableArray<string> Writing { get; } = ["consultation.discovered", "consultation.changed"];
 
@@ -44,6 +45,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ConsultationDeclined it => $"declined for {it.Centre} to answer the consultation {id}",
         ConsultationReconsidered it => $"took back that {it.Centre} does not answer the consultation {id}",
         ConsultationTaken it => $"took over the consultation {id} for {it.Owner}",
+        ConsultationNetworkRemoved it => $"removed the consultation {id} from the network {it.Network}",
+        ConsultationRemovalSeen it => $"read why the network {it.Network} removed the consultation {id}",
         ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
         PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
         PartyLeft it => $"left the response to {id} for {it.Party}",
@@ -93,6 +96,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change is ConsultationDeclined { Centre: var declined } ? [declined]
         : happened.Change is ConsultationReconsidered { Centre: var asked } ? [asked]
+        : happened.Change is ConsultationRemovalSeen ? [happened.After.Responsible]
         : happened.Change is PartyLeft ? happened.Before.Response.Centres
         : IsOfHearing(happened.Change) && happened.After.IsOpEd ? happened.After.Parties
         : IsOfHearing(happened.Change) ? [happened.After.Owner]
@@ -100,7 +104,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         : happened.After.Response.Centres;
 
     private static bool IsOfHearing(ConsultationEvent change) =>
-        change is ConsultationDiscovered or ConsultationChanged or ConsultationOpened or ConsultationClosed or ConsultationTaken;
+        change is ConsultationDiscovered or ConsultationChanged or ConsultationOpened or ConsultationClosed or ConsultationTaken
+            or ConsultationNetworkRemoved;
 
     /// <summary>Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may see them.</summary>
     public ConsultationEvent Shown(ConsultationEvent change) => change switch
@@ -117,6 +122,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         .. Parties(happened),
         .. ConsultationLabels.Rows(happened),
         .. Declined(happened),
+        .. happened.After.RemovedFrom.Rows(
+            $"consultation/h:{happened.Id}", happened.Id, happened.Before.Responsible, happened.After.Responsible),
         .. DiscussionRows.Of(happened),
         .. Notices.Of(happened),
         .. Submission(happened),
@@ -127,9 +134,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Consultation before, Consultation after) =>
-        before.Response.Submission is null && after.Response.Submission is not null ? JournalJson.Write(new AnnounceSubmission(after.Response.Submission.Hash))
-            : null;
+    public string? MessageFor(Consultation before, Consultation after) => after.Response.Submission switch
+    {
+        { } submission when before.Response.Submission is null => JournalJson.Write(new AnnounceSubmission(submission.Hash)),
+        not null when after.RemovedFrom.Length > before.RemovedFrom.Length => SubmissionOutbox.NetworkRemoved,
+        _ => null,
+    };
 
     private static string WordOf(SignOffOutcome outcome) => outcome switch
     {
@@ -214,7 +224,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         var type = it.Change switch
         {
             ConsultationDiscovered => "consultation.discovered",
-            ConsultationChanged or ConsultationTaken => "consultation.changed",
+            ConsultationChanged or ConsultationTaken or ConsultationNetworkRemoved => "consultation.changed",
             ConsultationOpened => "consultation.opened",
             ConsultationClosed => "consultation.closed",
             ResponseSubmitted => "consultation.submitted",

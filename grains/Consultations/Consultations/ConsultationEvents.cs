@@ -9,6 +9,8 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(ConsultationChanged), "consultation.changed")]
 [JsonDerivedType(typeof(ConsultationOpened), "consultation.opened")]
 [JsonDerivedType(typeof(ConsultationClosed), "consultation.closed")]
+[JsonDerivedType(typeof(ConsultationNetworkRemoved), "consultation.network_removed")]
+[JsonDerivedType(typeof(ConsultationRemovalSeen), "consultation.removal_seen")]
 [JsonDerivedType(typeof(ResponseBegun), "consultation.response_begun")]
 [JsonDerivedType(typeof(SectionWritten), "consultation.section_written")]
 [JsonDerivedType(typeof(AmendmentProposed), "consultation.amendment_proposed")]

@@ -8,7 +8,7 @@ internal static class ConsultationLabels
 {
     public static IEnumerable<Statement> Rows(AppliedEvent<Consultation, ConsultationEvent> happened)
     {
-        if (happened.Change is not (ConsultationDiscovered or ConsultationChanged))
+        if (happened.Change is not (ConsultationDiscovered or ConsultationChanged or ConsultationNetworkRemoved))
         {
             yield break;
         }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
@@ -25,6 +26,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
                 .SelectMany(it => Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])),
             .. change.Events.OfType<PartyLeft>().Select(it => new Removal(PartyGone, it.Party.Value)),
             .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
+            .. RemovedNetworks.Steps(change.Before.RemovedFrom, change.After.RemovedFrom),
             .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
         ];
     }
@@ -39,6 +41,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             PartyGone => response.LeaveAgain(new(removal.Subject)),
             SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
                 response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),
+            RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
+                new ConsultationNetworkRemoved(new(removal.Subject), ReasonHash: null),
             _ => Decision.AlreadySo,
         };
     }

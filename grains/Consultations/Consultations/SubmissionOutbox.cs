@@ -19,15 +19,34 @@ internal sealed record AnnounceSubmission(FileHash Hash);
 /// </summary>
 internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvider clock, ILogger<SubmissionOutbox> log) : IScoped
 {
+    /// <summary>The message that makes the announcement leave a network with its text.</summary>
+    public const string NetworkRemoved = """{"networkRemoved":true}""";
+
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
     public Task DispatchSoon(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchSoon(journal, (_, _) => Post(id, journal.Durable.State), e => DeliveryFailed(e, id), cancellation);
+        _dispatcher.DispatchSoon(journal, (_, message) => Deliver(id, journal.Durable.State, message), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchAll(journal, (_, _) => Post(id, journal.Durable.State), e => DeliveryFailed(e, id), cancellation);
+        _dispatcher.DispatchAll(journal, (_, message) => Deliver(id, journal.Durable.State, message), e => DeliveryFailed(e, id), cancellation);
+
+    private async Task Deliver(ConsultationId id, Consultation of, string message)
+    {
+        if (message != NetworkRemoved)
+        {
+            await Post(id, of);
+        }
+
+        var update = grains.Update(SubmissionAnnouncement.IdFor(id));
+        foreach (var (network, _) in of.RemovedFrom)
+        {
+            // Refused if the announcement never had the network, which leaves nothing to do.
+            Command command = new(Caller.System, $"{id}:announce:remove-{network}", "");
+            await update.RemoveNetwork(command, new(network, Reason: null), CancellationToken.None);
+        }
+    }
 
     /// <summary>A signature includes consent to the announcement: the signatories co-publish it in their feeds.</summary>
     private async Task Post(ConsultationId id, Consultation of)

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
@@ -19,6 +21,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         .. await Memberships(organisation, cancellation),
         .. await RemovedUpdates(staff, organisation, cancellation),
         .. await RemovedActivities(organisation, cancellation),
+        .. await RemovedOfferingsAndTexts(staff, organisation, cancellation),
     ];
 
     private async Task<IEnumerable<WaitingTask>> Memberships(OrganisationId organisation, CancellationToken cancellation)
@@ -65,6 +68,36 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         return from update in updates.Select(it => it.Value).OfType<UpdateView>()
                from text in update.Content.Texts.Take(1)
                select new WaitingTask(WaitingTypes.NetworkRemoved, text.Title, Update: update.Id);
+    }
+
+    private async Task<IEnumerable<WaitingTask>> RemovedOfferingsAndTexts(
+        Caller staff, OrganisationId owner, CancellationToken cancellation)
+    {
+        var unread = await readModel.Query(
+            $"""
+            SELECT r.item AS item, r.network AS network, c.body AS reason
+            FROM network_removal r JOIN content c ON c.stream = r.stream AND c.hash = r.reason_hash
+            WHERE r.owner = {owner.Value} ORDER BY r.item, r.network LIMIT {MostRemovals}
+            """,
+            row => (Item: row.Text("item"), Removal: new NetworkRemoval(new(row.Text("network")), row.Text("reason"))),
+            cancellation);
+
+        // A task is named by its item, so a second network's reason waits until the first is read.
+        return await Task.WhenAll(unread.DistinctBy(it => it.Item).Select(it => TaskOf(staff, it.Item, it.Removal, cancellation)));
+    }
+
+    private async Task<WaitingTask> TaskOf(Caller staff, string item, NetworkRemoval removal, CancellationToken cancellation)
+    {
+        WaitingTask task = new(WaitingTypes.NetworkRemoved, Title: "") { Removal = removal };
+        if (OfferingId.TryFrom(item, out var offering))
+        {
+            var facts = (await grains.Offering(offering).Get(staff, cancellation)).Value?.Facts;
+            return task with { Offering = offering, Title = facts?.Texts.FirstOrDefault()?.Title ?? "" };
+        }
+
+        ConsultationId consultation = new(item);
+        var profile = (await grains.Consultation(consultation).Get(staff, cancellation)).Value?.Profile;
+        return task with { Consultation = consultation, Title = profile?.Title ?? "", TextKind = profile?.Kind ?? default };
     }
 
     private Task<ImmutableArray<WaitingTask>> RemovedActivities(OrganisationId owner, CancellationToken cancellation) => readModel.Query(

@@ -54,7 +54,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
             Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
         return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
-            .Select(it => MayReadTitle(by, it) ? it : it with { Title = "", EnglishTitle = null })
+            .Select(it => MayReadTitle(by, it) ? it : it with { Title = "", EnglishTitle = null, Removal = null })
             .ToImmutableArray();
     }
 

@@ -13,8 +13,8 @@ internal sealed partial class UpdateGrain
 
     public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
     {
-        var followsActivity = command.By == Caller.System && removal.Reason is null;
-        var refusal = followsActivity ? null : await GrainFactory.CheckRemoval(command.By, removal, cancellation);
+        var isAnnouncement = command.By == Caller.System && removal.Reason is null;
+        var refusal = isAnnouncement ? null : await GrainFactory.CheckRemoval(command.By, removal, cancellation);
         var reason = removal.Reason is null ? null : WrittenText.Salted(removal.Reason.Trim());
         var withdrawal = WrittenText.Of("", WithoutNetwork);
 

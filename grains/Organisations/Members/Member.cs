@@ -53,6 +53,10 @@ internal sealed record Member
         _ => new MemberChanged(profile),
     };
 
+    /// <summary>True if a leader gives it another name, not just another spelling. Operators may add two municipalities called Våler.</summary>
+    public bool NeedsUnusedName(Caller by, string name) =>
+        !by.IsOperator && Profile is not null && NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(name);
+
     public Member With(MemberEvent change) => change switch
     {
         MemberCreated it => this with { Profile = it.Profile },
@@ -113,6 +117,10 @@ internal static class MemberRefusals
     public static Refusal MunicipalityEndsBeforeItBegins { get; } = new(
         RefusalKind.Invalid, "member.municipality_dates", "The last day of the municipality number is before the first one. Correct the dates.");
 
+    public static Refusal NameTaken { get; } = new(
+        RefusalKind.Conflict, "member.name_taken",
+        "Another organisation or a network has this name. Choose another one, or ask an operator.");
+
     public static Refusal NotASite { get; } = new(RefusalKind.Invalid, "member.site", "Give an http or https URL in `site`.");
 
     public static Refusal NotInvitable { get; } = new(
@@ -159,9 +167,11 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
         .. it.Change is MemberCreated ? [Organisations.Take(it.Id, "member")] : ImmutableArray<Statement>.Empty,
         .. it.Before.Profile?.OrganisationNumber != it.After.Profile!.OrganisationNumber ? Number(it) : [],
         Statement.Of($"""
-            INSERT INTO member_row (id, version, kind, profile)
-            VALUES ({it.Id}, {it.Version}, {it.After.Profile.Kind}, {JournalJson.Write(it.After.Profile)})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile
+            INSERT INTO member_row (id, version, kind, profile, name_key)
+            VALUES ({it.Id}, {it.Version}, {it.After.Profile.Kind}, {JournalJson.Write(it.After.Profile)},
+              {NetworkNames.KeyOf(it.After.Profile.Name)})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile,
+              name_key = excluded.name_key
             """),
         .. it.Before.Profile is { Kind: var kind } && kind != it.After.Profile.Kind ? NetworkCounts.IsOfKind(it.Id, kind, it.After.Profile.Kind) : [],
         .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
@@ -10,7 +11,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Members;
 
 [GrainType("member")]
-internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, TimeProvider clock)
+internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names, TimeProvider clock)
     : EventSourcedGrain<Member, MemberEvent>(journal), IMemberGrain
 {
     private OrganisationId Id => new(IdText);
@@ -19,15 +20,22 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, TimePro
     {
         var bare = profile with { OrganisationNumber = profile.OrganisationNumber is { } number ? OrganisationNumber.Normalise(number) : null };
         var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
+        var needsUnusedName = Journal.Durable.State.NeedsUnusedName(command.By, profile.Name);
+        var isNameTaken = needsUnusedName && await names.IsTaken(profile.Name, cancellation);
         var outcome = await RecordAndErase(
             command, Decide, (_, events) => EraseReplaced(events, cancellation), it => it, cancellation);
-        return outcome.Select(View);
+        return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code ? MemberRefusals.NameTaken : outcome.Select(View);
 
         Decision<MemberEvent> Decide(Member member)
         {
             var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile) with { Logo = Logos.After(bare.Logo, member.Profile?.Logo) };
-            return member.Put(command.By, Id, whole).Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo)
+            var decision = member.Put(command.By, Id, whole)
+                .Unless(isNameTaken ? MemberRefusals.NameTaken : null)
+                .Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo)
                 .WithRenaming(GrainFactory.Renaming(Id), member.Profile?.Name, whole.Name, clock.Now());
+            return needsUnusedName
+                ? decision with { Personal = [.. decision.Personal ?? [], NetworkNames.RequireUnused(whole.Name, Id)] }
+                : decision;
         }
     }
 

@@ -4,7 +4,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>People trust a name, so a leader cannot give a network one that is in use.</summary>
+/// <summary>People trust a name, so a leader cannot give a network or a member one that is in use.</summary>
 internal sealed class NetworkNames(IReadModel readModel) : ISingleton
 {
     /// <summary>A name without what readers overlook: case, spaces and punctuation.</summary>
@@ -20,8 +20,18 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
         $"""
         UPDATE organisation SET kind = kind WHERE id = {caller.Value}
             AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)} AND n.id <> {network.Value})
+            AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)})
         """,
         NetworkRefusals.NameTaken.Code);
+
+    /// <summary>The same for a member.</summary>
+    public static Statement RequireUnused(string name, OrganisationId member) => Statement.Of(
+        $"""
+        UPDATE organisation SET kind = kind WHERE id = {member.Value}
+            AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)})
+            AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)} AND m.id <> {member.Value})
+        """,
+        MemberRefusals.NameTaken.Code);
 
     public async Task<bool> IsTaken(string name, CancellationToken cancellation)
     {

@@ -99,13 +99,12 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private async Task RunsALearningNetwork()
     {
         await As(Association);
-        await Follow("Nettverk");
+        await Follow("Bli med i et nettverk, eller start et");
         await Follow("Start et nettverk");
         await Type("navn", Learning);
         await Type("formal", "Kommunene lærer av hverandre, sammen med folk som har egen erfaring.");
         await page.CheckAsync("[value=Learning]");
         await page.CheckAsync("[name=medlemmer-legger-ut]");
-        await Unfold("Mål, periode og kontakt");
         await Type("til", Day(400));
         await Tick("hvem", Municipality, Governor, Peers);
         await Press("Start nettverket");

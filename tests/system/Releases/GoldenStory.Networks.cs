@@ -37,5 +37,20 @@ internal sealed partial class GoldenStory
         using var staff = await AtTheDesk("Liv Nordmann", "editor");
         await staff.Open("/desk/kbt");
         await staff.Press(staff.Page.QuerySelector($"[action*='{activity}'] [value=lest]")!.TextContent);
+
+        var offering = await Id(HttpMethod.Post, "/v1/offerings", new
+        {
+            owner = "kbt", kind = "drop-in", access = "walk-in", texts = Texts("Tur"), shownIn = new[] { "knutepunkt" }, publish = true,
+        });
+        var consultation = await Id(HttpMethod.Post, "/v1/consultations", new
+        {
+            owner = "kbt", network = "knutepunkt", title = "Fylkesplan", issuer = "Fylket", deadline = Later,
+        });
+        foreach (var item in new[] { $"offerings/{offering}", $"consultations/{consultation}" })
+        {
+            await Send(HttpMethod.Post, $"/v1/networks/knutepunkt/{item}/remove", new { reason = "Lokalt" });
+            await staff.Open("/desk/kbt");
+            await staff.Press("Greit, slett begrunnelsen");
+        }
     }
 }

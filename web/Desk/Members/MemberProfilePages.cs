@@ -44,6 +44,7 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         Form<MemberProfile> form = new(member.Profile) { Version = member.Version, Stream = ("member", member.Id.Value), IsPublic = true };
         return new(form
             .Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
+            .Text(MemberProfileFields.Telephone, at.Words.TelephoneForActivities, "telefon")
             .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
             .Logo(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
             .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted"));

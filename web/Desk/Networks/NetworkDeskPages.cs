@@ -1,9 +1,12 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Setup;
@@ -24,6 +27,11 @@ public sealed record NetworkDeskModel(
 {
     /// <summary>Its activities that are not over, soonest first.</summary>
     public ImmutableArray<ActivityView> Coming { get; init; } = [];
+
+    public ImmutableArray<OfferingView> Offerings { get; init; } = [];
+
+    /// <summary>Its public consultations and op-eds, latest deadline first.</summary>
+    public ImmutableArray<ConsultationView> JointTexts { get; init; } = [];
 }
 
 /// <summary>An organisation's networks, and their memberships.</summary>
@@ -96,8 +104,25 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         var announced = await grains.UpdateQueries.AnnouncedActivities([.. news.Select(it => it.Update.Id)], cancellation);
         news = [.. news.Where((_, number) => coming.All(it => it.Id != announced[number]))];
 
-        NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older) { Coming = [.. coming] };
+        NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older)
+        {
+            Coming = [.. coming],
+            Offerings = await OfferingsOf(id, cancellation),
+            JointTexts = await JointTextsOf(id, cancellation),
+        };
         return await renderer.Desk<OwnNetworkPage>(request.At, model);
+    }
+
+    private Task<ImmutableArray<OfferingView>> OfferingsOf(NetworkId id, CancellationToken cancellation) =>
+        AllPages.Read<OfferingView>((last, limit) =>
+            grains.OfferingQueries.Select(Caller.Public, new() { Networks = [id] }, last?.Id.Value, limit, cancellation));
+
+    private Task<ImmutableArray<ConsultationView>> JointTextsOf(NetworkId id, CancellationToken cancellation)
+    {
+        var kinds = Enum.GetValues<JointTextKind>().Select(it => SelectionRules.NameOf(it));
+        Selection selection = new() { Networks = [id], Kinds = [.. kinds] };
+        return AllPages.Read<ConsultationView>((last, limit) => grains.ConsultationQueries.Select(
+            Caller.Public, state: null, selection, last is null ? null : new(last.Deadline, last.Id), limit, cancellation));
     }
 
     private async Task<DeskResponse> Invite(DeskRequest request, NetworkId id, CancellationToken cancellation)

@@ -31,11 +31,11 @@ internal static class NetworkDeskWords
             "Kva er nettverket til for?",
             "What is the network for?"];
         public string KindOfNetwork => words["Hva slags nettverk?", "Kva slags nettverk?", "What kind of network?"];
-        public string GoalsAndPeriod => words[
-            "Mål, periode og kontakt",
-            "Mål, periode og kontakt",
-            "Goals, period and contact"];
-        public string NetworkPeriod => words["Periode", "Periode", "Period"];
+        public string GoalsAndContact => words["Mål og kontakt", "Mål og kontakt", "Goals and contact"];
+        public string NetworkPeriod => words[
+            "Periode. Et læringsnettverk må ha en siste dag",
+            "Periode. Eit læringsnettverk må ha ein siste dag",
+            "Period. A learning network needs a last day"];
         public string NetworkBegins => words["Første dag", "Første dag", "First day"];
         public string NetworkEnds => words["Siste dag", "Siste dag", "Last day"];
         public string ChooseDayOrNone => words[
@@ -169,6 +169,26 @@ internal static class NetworkDeskWords
         public string SignThemOff => words["Meld av", "Meld av", "Cancel the sign-up"];
         public string TheyHaveASeat => words["Har plass", "Har plass", "Has a seat"];
         public string TheyWait => words["Venter på plass", "Ventar på plass", "Waiting for a seat"];
+        public string TakingOutKeepsPage => words[
+            "Dette kan ikke angres. Siden blir stående, men vises ikke lenger hos nettverket.",
+            "Dette kan ikkje angrast. Sida blir ståande, men viser ikkje lenger hos nettverket.",
+            "This cannot be undone. The page stays, but the network no longer shows it."];
+        public string AcknowledgeRemoval => words[
+            "Greit, slett begrunnelsen",
+            "Greitt, slett grunngivinga",
+            "Noted, erase the reason"];
+        public string FindNetworks => words[
+            "Bli med i et nettverk, eller start et",
+            "Bli med i eit nettverk, eller start eit",
+            "Join or start a network"];
+        public string JointTextsOfNetwork => words[
+            "Høringer og kronikker",
+            "Høyringar og kronikkar",
+            "Consultations and op-eds"];
+        public string TelephoneForActivities => words[
+            "Telefon for spørsmål om aktivitetene deres",
+            "Telefon for spørsmål om aktivitetane dykkar",
+            "Phone for questions about your activities"];
         public string TakingOutActivityMeans => words[
             "Dette kan ikke angres. Aktiviteten beholder siden sin og de påmeldte.",
             "Dette kan ikkje angrast. Aktiviteten held på sida si og dei påmelde.",

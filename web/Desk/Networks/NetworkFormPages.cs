@@ -60,12 +60,12 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
             .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null,
                 (it, request) => it with { Kind = request.Choice("slag", it.Kind) })
-            .Add(Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),
-                (it, request) => it with { MembersPublish = request.Has("medlemmer-legger-ut") })
-            .Folded(words.GoalsAndPeriod)
-            .Text(NetworkProfileFields.Goals, $"{at.Site.Words.Goals} ({words.OnePerLine})", "mal")
             .Add(at.By.IsOperator || !isNational ? period : null,
                 (it, request) => it with { From = DayIn(request, "fra"), To = DayIn(request, "til") })
+            .Add(Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),
+                (it, request) => it with { MembersPublish = request.Has("medlemmer-legger-ut") })
+            .Folded(words.GoalsAndContact)
+            .Text(NetworkProfileFields.Goals, $"{at.Site.Words.Goals} ({words.OnePerLine})", "mal")
             .Text(NetworkProfileFields.Contact, words.WhomToContact, "kontakt");
     }
 

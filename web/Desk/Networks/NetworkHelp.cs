@@ -35,11 +35,29 @@ internal static class NetworkHelp
                     "Det ein kommune eller ei foreining legg ut, viser hos dei og nettverket. Framsida viser det når eit senter står bak.",
                     "A member’s post appears on its own page and the network’s. The front page shows it when a centre stands behind it."]),
             new(
+                words["Arrangere sammen med en kommune eller forening", "Arrangere saman med ein kommune eller ei foreining", "Organise with a member"],
+                words[
+                    "Kryss av for dem i skjemaet for aktiviteten. De står som arrangør først når de har sagt ja.",
+                    "Kryss av for dei i skjemaet for aktiviteten. Dei står som arrangør først når dei har sagt ja.",
+                    "Tick them in the activity’s form. They are named as an organiser only after they say yes."],
+                words[
+                    "De ser bare dem de selv har meldt på. På sine egne aktiviteter ser de alle.",
+                    "Dei ser berre dei som dei sjølve har meldt på. På sine eigne aktivitetar ser dei alle.",
+                    "They see only those whom they signed up. At their own activities, they see everyone."]),
+            new(
                 words["Starte og drive et nettverk", "Starte og drive eit nettverk", "Start and run a network"],
                 words[
                     "En leder trykker *Start et nettverk*, og krysser av for dem som skal inviteres.",
                     "Ein leiar trykkjer *Start eit nettverk*, og kryssar av for dei som skal inviterast.",
                     "A leader presses *Start a network*, and ticks those to invite."],
+                words[
+                    "Kommuner og foreninger kan først legge ut noe selv når dere åpner for det under *Rett formål, mål og kontakt*. Det gjelder også koordinatoren.",
+                    "Kommunar og foreiningar kan først leggje ut noko sjølve når de opnar for det under *Rett føremål, mål og kontakt*. Det gjeld også koordinatoren.",
+                    "Members that are not centres can post only when you allow it under *Edit purpose, goals and contact*. That includes the coordinator."],
+                words[
+                    "Søknader står blant oppgavene. Mangler en organisasjon i lista, ber du den som drifter, om å legge den til.",
+                    "Søknader står blant oppgåvene. Manglar ein organisasjon i lista, ber du den som driftar, om å leggje han til.",
+                    "Applications appear among your tasks. If an organisation is not in the list, ask the operator to add it."],
                 words[
                     "Trykk på et medlem for å endre rollen eller melde det ut. Den siste koordinatoren kan ikke gå ut.",
                     "Trykk på ein medlem for å endre rolla eller melde han ut. Den siste koordinatoren kan ikkje gå ut.",

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
 using NetworkBackend.Networks;
+using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
@@ -28,34 +30,82 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     [
         new("networkRemovalPage", "GET", Path, Role.Leader, renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)),
         new("removeFromNetwork", "POST", Path, Role.Leader, DeskHandlers.With<RemovableItem>(Find, Remove)),
+        new("acknowledgeRemoval", "POST", Path + "/lest", Role.Editor, DeskHandlers.With<NetworkId>(Acknowledge)),
     ];
 
     private async Task<RemovableItem?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var words = request.At.Words;
         if (request.Id<NetworkId>() is not { } network)
         {
             return null;
         }
 
-        // An announcement follows its activity, so the activity is what has to go.
-        var named = request.Id<UpdateId>("item");
-        var announced = named is null ? null : await grains.UpdateQueries.Announced(named.Value, cancellation);
+        if (request.Id<OfferingId>("item") is { } offering)
+        {
+            return await Offering(request, network, offering, cancellation);
+        }
+
+        // What is announced has to go, and its announcement follows. Staff may have given that further networks.
+        var update = request.Id<UpdateId>("item");
+        var announced = update is null ? null : await grains.UpdateQueries.Announced(update.Value, cancellation);
+        RemovableItem? item = null;
         if ((request.Id<ActivityId>("item") ?? announced?.Activity) is { } activity)
         {
-            var grain = grains.Activity(activity);
-            var title = (await grain.Get(request.By, cancellation)).Value?.Profile.Title;
-            return title is null ? null : new(network, activity.Value, title, words.TakingOutActivityMeans, grain.RemoveNetwork);
+            item = await Activity(request, network, activity, cancellation);
         }
-
-        if (named is { } update)
+        else if ((request.Id<ConsultationId>("item") ?? announced?.Consultation) is { } consultation)
         {
-            var grain = grains.Update(update);
-            var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
-            return text is null ? null : new(network, update.Value, text.Title, words.TakingOutMeans, grain.RemoveNetwork);
+            item = await JointText(request, network, consultation, cancellation);
         }
 
-        return null;
+        return item is null && update is not null ? await Update(request, network, update.Value, cancellation) : item;
+    }
+
+    private async Task<RemovableItem?> Update(DeskRequest request, NetworkId network, UpdateId id, CancellationToken cancellation)
+    {
+        var grain = grains.Update(id);
+        var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
+        return text is null ? null : new(network, id.Value, text.Title, request.At.Words.TakingOutMeans, grain.RemoveNetwork);
+    }
+
+    private async Task<RemovableItem?> Offering(DeskRequest request, NetworkId network, OfferingId id, CancellationToken cancellation)
+    {
+        var grain = grains.Offering(id);
+        var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []);
+        return text is null ? null : new(network, id.Value, text.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork);
+    }
+
+    private async Task<RemovableItem?> Activity(DeskRequest request, NetworkId network, ActivityId id, CancellationToken cancellation)
+    {
+        var grain = grains.Activity(id);
+        var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
+        return profile is not null && profile.Network == network
+            ? new(network, id.Value, profile.Title, request.At.Words.TakingOutActivityMeans, grain.RemoveNetwork)
+            : null;
+    }
+
+    private async Task<RemovableItem?> JointText(DeskRequest request, NetworkId network, ConsultationId id, CancellationToken cancellation)
+    {
+        var grain = grains.Consultation(id);
+        var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
+        return profile is not null && profile.Network == network
+            ? new(network, id.Value, profile.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork)
+            : null;
+    }
+
+    /// <summary>The next page lists the tasks, so it shows whether this one is gone.</summary>
+    private async Task<DeskResponse> Acknowledge(DeskRequest request, NetworkId network, CancellationToken cancellation)
+    {
+        if (request.Id<OfferingId>("item") is { } offering)
+        {
+            await grains.Offering(offering).AcknowledgeRemoval(request.Command(), network, cancellation);
+        }
+        else if (request.Id<ConsultationId>("item") is { } consultation)
+        {
+            await grains.Consultation(consultation).AcknowledgeRemoval(request.Command(), network, cancellation);
+        }
+
+        return DeskResponse.To(request.At.Home);
     }
 
     private async Task<DeskResponse> Remove(DeskRequest request, RemovableItem item, CancellationToken cancellation)

@@ -15,11 +15,23 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 {
     private const int LongestId = 64;
 
+    /// <summary>A repeated line counts once. Of different lines that would get the same id, only the first can be added.</summary>
+    internal static IEnumerable<ListedOrganisation> ReadAll(
+        IEnumerable<string> lines, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
+    {
+        HashSet<OrganisationId> added = [];
+        foreach (var line in lines.Select(it => Read(it, usualKind, known, words)).Distinct())
+        {
+            var isNew = line is { Exists: false, Problem: null };
+            yield return isNew && !added.Add(line.Id) ? line with { Problem = words.AddressIsTaken } : line;
+        }
+    }
+
     /// <summary>Reads a name, which a kind and an organisation number may follow in any order.</summary>
-    internal static ListedOrganisation Read(
+    private static ListedOrganisation Read(
         string line, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
     {
-        var cells = ListMarker().Replace(line, "").Split([';', '\t']).Select(it => Spaces().Replace(it, " ").Trim()).ToArray();
+        var cells = Cells(ListMarker().Replace(line, ""), words);
         var name = cells[0];
         MemberProfile profile = new(usualKind, name, OrganisationNumber: null, Municipality: null);
         if (known.FirstOrDefault(it => IsSame(it.Value, name)) is { Value: not null } existing)
@@ -34,12 +46,11 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 
         foreach (var cell in cells.Skip(1).Where(it => it.Length > 0))
         {
-            var kinds = words.OrganisationKinds.AddRange(DeskWords.In("nb").OrganisationKinds);
-            if (kinds.FirstOrDefault(it => IsSame(it.Name, cell) || IsSame(it.Kind, cell)).Kind is { } kind)
+            if (KindOf(cell, words) is { } kind)
             {
                 profile = profile with { Kind = kind };
             }
-            else if (cell.Count(char.IsAsciiDigit) == 9)
+            else if (IsNumber(cell))
             {
                 profile = profile with { OrganisationNumber = cell };
             }
@@ -51,6 +62,38 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 
         return new(id, profile, Problem: known.ContainsKey(id) ? words.AddressIsTaken : null);
     }
+
+    /// <summary>A name may have a comma, so a comma only separates a kind or a number from it.</summary>
+    private static List<string> Cells(string line, DeskWords words)
+    {
+        List<string> cells = [.. line.Split([';', '\t'])];
+        while (cells[0].Contains(',', StringComparison.Ordinal))
+        {
+            var comma = cells[0].LastIndexOf(',');
+            var last = Tidy(cells[0][(comma + 1)..]);
+            if (last.Length > 0 && KindOf(last, words) is null && !IsNumber(last))
+            {
+                break;
+            }
+
+            cells[0] = cells[0][..comma];
+            cells.Add(last);
+        }
+
+        return cells.ConvertAll(Tidy);
+    }
+
+    private static string Tidy(string cell)
+    {
+        var text = Spaces().Replace(cell, " ").Trim();
+        return text is ['"', .. var quoted, '"'] ? quoted.Replace("\"\"", "\"", StringComparison.Ordinal) : text;
+    }
+
+    private static string? KindOf(string cell, DeskWords words) =>
+        words.OrganisationKinds.Concat(DeskWords.In("nb").OrganisationKinds)
+            .FirstOrDefault(it => IsSame(it.Name, cell) || IsSame(it.Kind, cell)).Kind;
+
+    private static bool IsNumber(string cell) => cell.Count(char.IsAsciiDigit) == 9;
 
     private static bool IsSame(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 

@@ -25,8 +25,8 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
         var words = request.At.Words;
-        var lines = request.Lines("liste", LongestLine, MostLines)
-            .Select(it => ListedOrganisation.Read(it, request.Line("slag"), request.At.Site.Names, words));
+        var pasted = request.Lines("liste", LongestLine, MostLines);
+        var lines = ListedOrganisation.ReadAll(pasted, request.Line("slag"), request.At.Site.Names, words);
         if (request.Button != "legg-til")
         {
             return await Show(request.At, [.. lines]);

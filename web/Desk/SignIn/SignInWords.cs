@@ -12,9 +12,9 @@ internal static class SignInWords
             $"{names} kan gi deg ei ny lenke.",
             $"{names} can give you a new link."];
         public string OperatorGivesLink => words[
-            "Senteret har ingen annen leder, så bare den som drifter nettstedet, kan gi deg en ny lenke.",
-            "Senteret har ingen annan leiar, så berre den som driftar nettstaden, kan gi deg ei ny lenke.",
-            "The centre has no other leader, so only the site’s operator can give you a new link."];
+            "Dere har ingen annen leder, så bare den som drifter nettstedet, kan gi deg en ny lenke.",
+            "De har ingen annan leiar, så berre den som driftar nettstaden, kan gi deg ei ny lenke.",
+            "You have no other leader, so only the site’s operator can give you a new link."];
         public string WhomToContact => words["Kontakt nettverket", "Kontakt nettverket", "Contact the network"];
         public string WithoutPasskey => words[
             "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, signere, legge til kolleger eller lage passnøkkelen.",

@@ -113,7 +113,8 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> Offerings(
         DeskRequest it, ImmutableArray<WaitingTask> tasks, CancellationToken cancellation)
     {
-        var asked = await Task.WhenAll(tasks.Select(task => task.Offering).OfType<OfferingId>().Select(id => grains.Offering(id).Get(it.By, cancellation)));
+        var ids = tasks.Select(task => task.Offering).OfType<OfferingId>().Distinct();
+        var asked = await Task.WhenAll(ids.Select(id => grains.Offering(id).Get(it.By, cancellation)));
         return asked.Select(one => one.Value).OfType<OfferingView>().ToImmutableDictionary(one => one.Id, one => one.Facts);
     }
 

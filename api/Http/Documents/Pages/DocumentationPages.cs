@@ -13,7 +13,7 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
 {
     private const string FrontPage = "/docs";
 
-    private static readonly string[] readers = ["Everybody", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
+    private static readonly string[] readers = ["Everybody", "Coordinators", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
 
     private volatile Rendered? rendered;
 

@@ -69,11 +69,14 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
             $"/v1/networks/{network}",
             new { kind = "learning", name = "Erfaring i bruk", goals = new[] { "Dele det som virker" }, from = "2026-01-01", to = "2099-06-30" },
             $"/v1/networks/{network}");
+
+        // Several stories share a server, and only the operator may repeat a name.
+        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, ("If-Match", "*"))).IsStatus(200);
         await Put(
-            $"/v1/members/{member}", new { kind = "municipality", name = "Kommunen", municipality = "0301", municipalityFrom = "2020-01-01" },
+            $"/v1/members/{member}", new { kind = "municipality", name = "Oslo kommune", municipality = "0301", municipalityFrom = "2020-01-01" },
             $"/v1/members/{member}", member);
         await Patch($"/v1/networks/{network}", new { to = "2099-12-31" }, $"/v1/networks/{network}");
-        await walker.Step(member, "PATCH", $"/v1/members/{member}", new { name = "Oslo kommune" }, $"/v1/members/{member}");
+        await walker.Step(member, "PATCH", $"/v1/members/{member}", new { telephone = "22 33 44 55" }, $"/v1/members/{member}");
         var (page, national) = (gateway.Name("side"), gateway.Name("nasjonalt"));
         (await gateway.Operator.Put($"/v1/networks/{national}", new { kind = "national", name = national }, ("If-None-Match", "*"))).IsStatus(201);
         (await gateway.Operator.Put($"/v1/networks/{national}/members:sync", new { members = new[] { new { member = owner, role = "coordinator" } } }))
@@ -124,6 +127,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         });
         (await gateway.Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         await Post($"/v1/networks/{network}/activities/{fair.Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
+        await RemoveFromNetwork(network);
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }
 

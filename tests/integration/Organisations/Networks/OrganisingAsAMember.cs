@@ -61,6 +61,19 @@ public class OrganisingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task gives_participants_a_number_to_ring()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var id = await Open(network, network.Municipality, network.Member);
+
+        var saved = await network.Municipality.Patch($"/v1/members/{network.Member}", new { telephone = "67 50 40 50" }, SmallNetwork.AnyVersion);
+
+        saved.IsStatus(200);
+        string[] pages = [$"/aktiviteter/{id}", $"/pamelding/{id}/mistet-lenken", $"/organisasjoner/{network.Member}"];
+        await SmallNetwork.Expect(gateway, "4767504050", isListed: true, pages);
+    }
+
+    [Fact]
     public async Task needs_the_networks_permission()
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);

@@ -20,6 +20,21 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task lets_only_the_operator_give_a_member_a_name_that_is_in_use()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var centre = (await gateway.Public.Get($"/v1/centres/{network.Centre}")).Text("name");
+
+        (await Rename(network.Municipality, $"{centre.ToUpperInvariant()}.")).IsProblem(409, "member.name_taken");
+        (await Rename(network.Municipality, network.Id)).IsProblem(409, "member.name_taken");
+        (await Rename(network.Municipality, gateway.Name("Ledig"))).IsStatus(200);
+        (await Rename(gateway.Operator, network.Id)).IsStatus(200);
+        (await Rename(network.Municipality, network.Id.ToUpperInvariant())).IsStatus(200);
+
+        Task<Reply> Rename(Client client, string name) => client.Patch($"/v1/members/{network.Member}", new { name }, SmallNetwork.AnyVersion);
+    }
+
+    [Fact]
     public async Task keeps_new_fields_that_a_put_omits()
     {
         var network = await SmallNetwork.Start(gateway);

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Offerings;
+
+/// <summary>A coordinator removed its network for good. A restore repeats that without the reason.</summary>
+internal sealed record OfferingNetworkRemoved(NetworkId Network, string? ReasonHash, DateTimeOffset At) : OfferingEvent;
+
+internal sealed record OfferingRemovalSeen(NetworkId Network) : OfferingEvent;
+
+/// <summary>What networks decide about an offering.</summary>
+internal sealed partial record Offering
+{
+    public ImmutableArray<RemovedNetwork> RemovedFrom { get; init; } = [];
+
+    public Decision<OfferingEvent> RemoveNetwork(NetworkId network, string reasonHash, DateTimeOffset now) =>
+        RemovedFrom.Has(network) ? Decision.AlreadySo
+        : !IsShown || Facts!.ShownIn?.Contains(network) != true ? NetworkRefusals.NoSuchItem
+        : new OfferingNetworkRemoved(network, reasonHash, now);
+
+    public Decision<OfferingEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
+        ForEditors(by) ?? RemovedFrom.Acknowledge<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
+
+    private Refusal? CheckNetworks(OfferingFacts facts) =>
+        (facts.ShownIn ?? []).Any(it => RemovedFrom.Has(it)) ? NetworkRefusals.Removed : null;
+
+    private Offering After(OfferingNetworkRemoved removed)
+    {
+        var others = (Facts!.ShownIn ?? []).RemoveAll(it => it == removed.Network);
+        return this with
+        {
+            Facts = Facts with { ShownIn = others.IsEmpty ? null : others },
+            RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
+            Changed = removed.At,
+        };
+    }
+}

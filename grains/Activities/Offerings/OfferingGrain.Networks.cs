@@ -1,0 +1,34 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Networks;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Offerings;
+
+internal sealed partial class OfferingGrain
+{
+    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
+    {
+        if (await GrainFactory.CheckRemoval(command.By, removal, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var reason = WrittenText.Salted(removal.Reason!.Trim());
+        var extras = AppendExtras.Silent with { Texts = [reason] };
+        var outcome = await Record(command, it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()), extras, cancellation);
+        return outcome.Select(_ => removal);
+    }
+
+    public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
+    {
+        var outcome = await Record(
+            command, it => it.AcknowledgeRemoval(command.By, network, Journal.Stream), AppendExtras.Silent, cancellation);
+        return outcome.Refusal;
+    }
+
+    /// <summary>Erases all texts but these, and the reasons of coordinators that the owner has not read.</summary>
+    private Statement EraseOthers(IEnumerable<string> kept) =>
+        ErasedTexts.EraseOthers(Journal.Stream, kept.Concat(Journal.Durable.State.RemovedFrom.ReasonHashes()));
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>A coordinator removed its network for good. A restore repeats that without the reason.</summary>
+internal sealed record ConsultationNetworkRemoved(NetworkId Network, string? ReasonHash) : ConsultationEvent;
+
+internal sealed record ConsultationRemovalSeen(NetworkId Network) : ConsultationEvent;
+
+/// <summary>What networks decide about a joint text.</summary>
+internal sealed partial record Consultation
+{
+    public ImmutableArray<RemovedNetwork> RemovedFrom { get; init; } = [];
+
+    /// <summary>The centre that hears of a removal.</summary>
+    [JsonIgnore]
+    public OrganisationId Responsible => Response.IsBegun ? Response.Lead : Owner;
+
+    public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, string reasonHash) =>
+        RemovedFrom.Has(network) ? Decision.AlreadySo
+        : Profile.Network != network ? NetworkRefusals.NoSuchItem
+        : new ConsultationNetworkRemoved(network, reasonHash);
+
+    public Decision<ConsultationEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
+        ForItself(by) ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
+
+    private Consultation After(ConsultationNetworkRemoved removed) => this with
+    {
+        Revision = Revision + 1,
+        Profile = Profile.Network == removed.Network ? Profile with { Network = null } : Profile,
+        RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
+    };
+}

@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Networks;
+
+/// <summary>A network that an offering or a joint text can never name again.</summary>
+/// <param name="Network">The network.</param>
+/// <param name="ReasonHash">The hash of the coordinator's reason; null once the owner has read it.</param>
+internal sealed record RemovedNetwork(NetworkId Network, string? ReasonHash);
+
+/// <summary>What offerings and joint texts have in common when a coordinator removes them.</summary>
+internal static class RemovedNetworks
+{
+    public const string Table = "network_removal";
+
+    /// <summary>The kind of step that a restore repeats.</summary>
+    public const string Step = "removed-by-network";
+
+    public static bool Has(this ImmutableArray<RemovedNetwork> all, NetworkId? network) =>
+        all.Any(it => it.Network == network);
+
+    public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> all) =>
+        all.Select(it => it.ReasonHash).OfType<string>();
+
+    public static ImmutableArray<RemovedNetwork> WithoutReason(this ImmutableArray<RemovedNetwork> all, NetworkId network) =>
+        [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
+
+    /// <summary>Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.</summary>
+    public static Decision<TEvent> Acknowledge<TEvent>(
+        this ImmutableArray<RemovedNetwork> all, NetworkId network, string stream, TEvent acknowledged)
+    {
+        var erasure = ErasedTexts.Delete(stream, all.Where(it => it.Network == network).ReasonHashes());
+        if (erasure.IsEmpty)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return new([acknowledged], Refusal: null) { Personal = erasure };
+    }
+
+    public static IEnumerable<Removal> Steps(ImmutableArray<RemovedNetwork> before, ImmutableArray<RemovedNetwork> after) =>
+        after.Where(it => !before.Has(it.Network)).Select(it => new Removal(Step, it.Network.Value));
+
+    /// <summary>The rows of the owner's tasks. They follow an item that gets another owner.</summary>
+    public static IEnumerable<Statement> Rows(
+        this ImmutableArray<RemovedNetwork> all, string stream, string item, OrganisationId ownerBefore, OrganisationId owner)
+    {
+        if (all.IsEmpty)
+        {
+            yield break;
+        }
+
+        yield return Statement.Of($"DELETE FROM network_removal WHERE owner = {ownerBefore.Value} AND item = {item}");
+        foreach (var (network, hash) in all.Where(it => it.ReasonHash is not null))
+        {
+            yield return Statement.Of($"""
+                INSERT INTO network_removal (owner, item, network, stream, reason_hash)
+                VALUES ({owner.Value}, {item}, {network.Value}, {stream}, {hash})
+                """);
+        }
+    }
+}

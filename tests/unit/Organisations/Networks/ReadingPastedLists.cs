@@ -1,0 +1,33 @@
+using NetworkBackend.Members;
+using NetworkBackend.Web.Desk.Setup;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Networks;
+
+namespace NetworkBackend.Tests.Networks;
+
+public class ReadingPastedLists
+{
+    [Theory]
+    [InlineData("Lia kommune, 910 000 004", "Lia kommune", "ngo", "910 000 004")]
+    [InlineData("Lia,Kommune,910000004", "Lia", "municipality", "910000004")]
+    [InlineData("\"Lia, Nord\",\"Kommune\",", "Lia, Nord", "municipality", null)]
+    [InlineData("\"Laget\";;", "Laget", "ngo", null)]
+    [InlineData("Rådet for Møre, Romsdal og Lia", "Rådet for Møre, Romsdal og Lia", "ngo", null)]
+    public void keeps_kind_number_and_quotes_out_of_a_name(string line, string name, string kind, string? number) =>
+        Assert.Equal(new MemberProfile(kind, name, number, Municipality: null), Assert.Single(Read(line)).Profile);
+
+    [Fact]
+    public void counts_a_repeated_organisation_once_and_names_a_clash_of_ids() =>
+        Assert.Equal([true, false], Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.Problem is null));
+
+    [Theory]
+    [InlineData("1. Håp|2)\tJobb", "Håp|Jobb")]
+    [InlineData("• Håp|• Jobb", "Håp|Jobb")]
+    [InlineData("1. linje styrkes|Jobb", "1. linje styrkes|Jobb")]
+    [InlineData("3. Håp|4. Jobb", "3. Håp|4. Jobb")]
+    public void numbers_goals_once(string pasted, string shown) =>
+        Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutLabels([.. pasted.Split('|')])));
+
+    private static IEnumerable<ListedOrganisation> Read(params string[] lines) =>
+        ListedOrganisation.ReadAll(lines, "ngo", new Dictionary<OrganisationId, string>(), DeskWords.In("nb"));
+}

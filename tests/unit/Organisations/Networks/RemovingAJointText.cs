@@ -1,0 +1,48 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Networks;
+
+namespace NetworkBackend.Tests.Networks;
+
+public class RemovingAJointText
+{
+    private const string Stream = "consultation/h:example";
+
+    private static readonly NetworkId network = new("fjorden");
+
+    private static readonly Consultation shown = Consultation.None with
+    {
+        State = ConsultationState.Open,
+        Owner = new("kbt"),
+        Profile = Consultation.None.Profile with { Network = network },
+    };
+
+    [Fact]
+    public void is_refused_for_another_network() =>
+        Assert.Equal(NetworkRefusals.NoSuchItem, shown.RemoveNetwork(new("dalen"), "hash").Refusal);
+
+    [Fact]
+    public void erases_the_reason_only_for_its_owner()
+    {
+        var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
+        Caller editor = new(null, shown.Owner, Role.Editor, [], null);
+
+        var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).Personal!.Value);
+
+        Assert.True(erasure.ErasesText!("hash"));
+        Assert.NotNull(removed.AcknowledgeRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal);
+    }
+
+    [Fact]
+    public void is_repeated_once_after_a_restore()
+    {
+        ResponseRemovals removals = new();
+        var events = shown.RemoveNetwork(network, "hash").Events;
+        var step = Assert.Single(removals.In(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue)));
+
+        var restored = shown.With(removals.Repeat(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+
+        Assert.Null(restored.Profile.Network);
+        Assert.Empty(removals.Repeat(restored, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+    }
+}
