@@ -68,6 +68,9 @@ public interface IHoursGrain : IActsWhenDue
     /// </summary>
     [Alias("put")] Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation);
 
+    /// <summary>A dry run of <see cref="Put"/>: why the hours would be refused, or null.</summary>
+    [Alias("validate")] Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation);
+
     /// <summary>
     /// Adds days that differ, so that it has an effect on them. For the centre's editors. Idempotent. Two refusals are questions: <c>weekly.closed_days</c>
     /// is answered with <see cref="WeeklyException.OnClosedDays"/>, and <c>weekly.overlap</c>, whose elements are the other exceptions, with

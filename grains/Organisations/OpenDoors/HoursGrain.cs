@@ -51,6 +51,12 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         return await outcome.Then(it => View(it, cancellation));
     }
 
+    public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
+    {
+        var tooLong = CentreHoursFields.All.Check(hours, await Stored(cancellation));
+        return Journal.Durable.State.Put(by, Id, HoursTexts.Hashed(hours), Today).Unless(tooLong).Refusal;
+    }
+
     public async Task<Outcome<HoursView>> AddException(Command command, WeeklyException exception, Overlap overlap, CancellationToken cancellation)
     {
         var hours = await Stored(cancellation) ?? new(WeeklyTimes.None, Visits.WalkIn);

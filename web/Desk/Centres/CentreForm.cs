@@ -37,8 +37,9 @@ internal sealed class CentreForm : Form
         ProfilePages.Load, (edit, model, cancellation) => Write(renderer, edit, model, cancellation));
 
     /// <summary>
-    /// Saves the profile, then the week. If the second step fails, the form stays open, and sending it again changes
-    /// nothing twice. A new number moves the version of the hours, so <see cref="FormEditor"/> then makes a second attempt.
+    /// Checks the week, saves the profile, then the week, so that a mistake in either part saves neither. If the last
+    /// step is interrupted, sending the form again changes nothing twice. A new number moves the version of the hours,
+    /// so <see cref="FormEditor"/> then makes a second attempt.
     /// </summary>
     private static async Task<Outcome<DeskResponse>> Write(PageRenderer renderer, Edit edit, CentreModel model, CancellationToken cancellation)
     {
@@ -65,14 +66,23 @@ internal sealed class CentreForm : Form
 
         var hours = (hasWeek ? model.Week.Bind(request) : stored) with { Week = week };
         var isChanged = stored != hours with { Telephone = stored.Telephone, Address = stored.Address };
-        var refusal = hasProfile ? await WriteProfile(edit, model, cancellation) : null;
+        hours = hours with { Checked = today };
 
         // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
-        if (refusal is null && (isChanged || model.IsAboutHours))
+        var savesHours = isChanged || model.IsAboutHours;
+        var grain = request.At.Grains.Hours(model.Centre.Id);
+        Refusal? refusal = null;
+        if (hasProfile)
         {
-            hours = hasProfile ? hours with { Telephone = null, Address = null } : hours;
+            hours = hours with { Telephone = null, Address = null };
+            refusal = savesHours ? await grain.Validate(request.By, hours, cancellation) : null;
+            refusal ??= await WriteProfile(edit, model, cancellation);
+        }
+
+        if (refusal is null && savesHours)
+        {
             var command = request.Command(":hours", Expected(edit, model.Week));
-            refusal = (await request.At.Grains.Hours(model.Centre.Id).Put(command, hours with { Checked = today }, cancellation)).Refusal;
+            refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
         // The next page then shows the new address on activities, and whom to ring about it.
