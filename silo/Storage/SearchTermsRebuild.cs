@@ -42,14 +42,19 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         {
             cancellation.ThrowIfCancellationRequested();
             var texts = await session.Query(
-                $"SELECT hash, stream, title, body FROM content WHERE (hash, stream) > ({last.Hash}, {last.Stream}) AND (stream LIKE 'update/%' OR stream LIKE 'page/%') AND body NOT LIKE {Attachments.Pattern} AND body NOT LIKE {GalleryTexts.Pattern} AND NOT redacted ORDER BY hash, stream LIMIT {(long)Page}",
+                $"""
+                SELECT hash, stream, title, body FROM content
+                WHERE (hash, stream) > ({last.Hash}, {last.Stream}) AND (stream LIKE 'update/%' OR stream LIKE 'page/%') AND NOT redacted
+                  AND ((body NOT LIKE {Attachments.Pattern} AND body NOT LIKE {GalleryTexts.Pattern}) OR (summary = '' AND terms <> ''))
+                ORDER BY hash, stream LIMIT {(long)Page}
+                """,
                 row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Title: row.Text("title"), Body: row.Text("body")));
             if (texts.IsEmpty)
             {
                 break;
             }
 
-            await session.Execute([.. texts.Select(it => (it.Hash, it.Stream, Text: WrittenText.Searched(it.Title, it.Body))).Select(it => Statement.Of(
+            await session.Execute([.. texts.Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body))).Select(it => Statement.Of(
                 $"UPDATE content SET terms = {it.Text.Terms}, summary = {it.Text.Summary} WHERE hash = {it.Hash} AND stream = {it.Stream}"))]);
             count += texts.Length;
             last = (texts[^1].Hash, texts[^1].Stream);
@@ -65,6 +70,18 @@ internal sealed class SearchTermsRebuild(IDatabase database)
 
         await session.Commit();
         return count;
+    }
+
+    /// <summary>Captions and bylines are stored as JSON, and have terms but no summary.</summary>
+    private static (string Terms, string Summary) Analyse(string title, string body)
+    {
+        if (CaptionTerms.OfStored(body) is { } terms)
+        {
+            return (terms, "");
+        }
+
+        var text = WrittenText.Searched(title, body);
+        return (text.Terms, text.Summary);
     }
 
     private static async ValueTask<int> OfFiles(ISession session, CancellationToken cancellation)

@@ -25,7 +25,14 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
     public static Attachments Of(string? stored) => string.IsNullOrEmpty(stored) ? None : JournalJson.Read<Attachments>(stored);
 
     /// <summary>The text to store; null if there is nothing.</summary>
-    public static StoredText? Of(UpdateContent content) =>
-        content.Files.IsDefaultOrEmpty && content.Media.IsDefaultOrEmpty && content.OriginalUrl is null && content.Byline is null ? null
-        : WrittenText.Salted(JournalJson.Write(new Attachments(content.Files, content.Media) { OriginalUrl = content.OriginalUrl, Byline = content.Byline }));
+    public static StoredText? Of(UpdateContent content)
+    {
+        if (content is { Files.IsDefaultOrEmpty: true, Media.IsDefaultOrEmpty: true, OriginalUrl: null, Byline: null })
+        {
+            return null;
+        }
+
+        Attachments attachments = new(content.Files, content.Media) { OriginalUrl = content.OriginalUrl, Byline = content.Byline };
+        return WrittenText.Salted(JournalJson.Write(attachments)) with { Terms = CaptionTerms.Of(attachments) };
+    }
 }

@@ -22,6 +22,11 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     private const string Texts =
         "update_variant v JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted WHERE v.update_id = u.id AND v.revision = u.revision";
 
+    private const string Captions =
+        "update_picture g JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = g.hash WHERE g.update_id = u.id";
+
+    private const string Byline = "content c WHERE c.stream = 'update/u:' || u.id AND c.hash = u.attached";
+
     public async Task<ImmutableArray<StaffUpdate>> List(
         Caller by, StaffUpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
     {
@@ -45,7 +50,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         where.Add($"(u.state <> 'withdrawn' OR EXISTS (SELECT 1 FROM {Texts}))");
         if (!wanted.IsEmpty)
         {
-            where.Add($"EXISTS (SELECT 1 FROM {Texts} AND {string.Join(" AND ", wanted.Select(it => Fits(InAnyForm(it))))})");
+            var fits = string.Join(" AND ", wanted.Select(it => Fits(InAnyForm(it))));
+            var places = new[] { Texts, Captions, Byline }.Select(it => $"EXISTS (SELECT 1 FROM {it} AND {fits})");
+            where.Add($"({string.Join(" OR ", places)})");
         }
 
         where.When("(l.dated, l.update_id) <", before?.Dated, before?.Id.Value);

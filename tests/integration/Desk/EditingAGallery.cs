@@ -74,6 +74,22 @@ public class EditingAGallery(RunningGateway gateway)
         Assert.Equal(["B", "C"], Captions(kari));
     }
 
+    [Fact]
+    public async Task finds_names_in_captions_credits_and_bylines()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        var ids = await Publish(kari);
+        await kari.Press(Save, ($"bildetekst-{ids[1]}", "Åse taler"), ($"foto-{ids[2]}", "Knipsrud"), ("skrevet-av", "Av Pennestad"));
+        Assert.DoesNotContain("Tekst: Av", kari.Text, StringComparison.Ordinal);
+
+        foreach (var (name, isFound) in new[] { ("åse", true), ("knips", true), ("pennestad", true), ("caption", false) })
+        {
+            await kari.Open($"/desk/{centre}/saker?sok={name}");
+            Assert.Equal(isFound, kari.Page.QuerySelector("main a[href*='/saker/upd-']") is not null);
+        }
+    }
+
     private static async Task<string[]> Publish(Visitor writer)
     {
         await writer.Follow("Skriv en sak");

@@ -1,8 +1,10 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Search;
 
@@ -18,6 +20,9 @@ public class TakingTextsApartAnew
         string[] newest;
         await using (var silo = await SiloHost.Start(database))
         {
+            UpdateContent content = new([new("nb", "Tur", "")], [], [], []) { Byline = "Styret" };
+            var update = silo.Get<IGrainFactory>().Update(new("upd-withabyline1"));
+            Assert.True((await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none)).Succeeded);
             newest = await Terms(silo);
             await PutOlder(silo);
             Assert.NotEqual(newest, await Terms(silo));
