@@ -21,7 +21,8 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     [Alias("draft")] Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation);
 
     /// <summary>
-    /// Saves a text of an activity's minutes, and creates the update as a draft with exactly that text. The version in
+    /// Saves a text of an activity's minutes, and creates the update as a draft with exactly that text. The minutes
+    /// themselves are followed by the group work, if that fits. The version in
     /// <paramref name="source"/> is the one that the edit is based on. Nothing is saved if the caller cannot begin an
     /// update. A repeated command completes an interrupted one.
     /// </summary>

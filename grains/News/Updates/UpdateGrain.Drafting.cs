@@ -49,9 +49,10 @@ internal sealed partial class UpdateGrain
             return saved.Refusal;
         }
 
-        UpdateDraft draft = new(owner, new([], [], [], []), Invite: [], Source: source with { Version = saved.Value.Part.Version });
-
         // Not the caller's token: a browser that leaves must not stop the command halfway.
+        source = source with { Version = saved.Value.Part.Version };
+        var whole = await MinutesWithGroupWork.Read(GrainFactory.Proceedings(source.Activity), command.By, source, CancellationToken.None);
+        UpdateDraft draft = new(owner, new(whole is null ? [] : [whole], [], [], []), Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 

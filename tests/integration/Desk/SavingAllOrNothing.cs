@@ -142,6 +142,26 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task takes_the_group_work_along_with_the_minutes()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/aktiviteter/ny");
+        await kari.Press("Lagre", ("tittel", "Møte"));
+        var minutes = $"/desk/{centre}/aktiviteter/{IdOf(kari)}/referat";
+        foreach (var (part, title) in new[] { ("/1", "Hva"), ("/2", "Hvem"), ("/1-1", "Bord"), ("", "Referat") })
+        {
+            await kari.Open(minutes + part);
+            await kari.Press("Lagre", ("tittel-tekst", title), ("tekst-tekst", $"Om {title}"));
+        }
+
+        await kari.Press("Lag en sak av teksten");
+
+        Assert.Equal(
+            "Om Referat\n\n## Hva\n\nOm Hva\n\n### Bord\n\nOm Bord\n\n## Hvem\n\nOm Hvem", Typist.ValueOf(kari, "tekst-nb")?.Trim());
+    }
+
+    [Fact]
     public async Task copies_a_withdrawn_update_with_what_is_left_of_its_attachments()
     {
         var owner = await gateway.Centre();

@@ -30,5 +30,9 @@ internal static class ProceedingsWords
         public string NewTable => words["Nytt bord", "Nytt bord", "New table"];
         public string MakeItemOfIt => words[
             "Lag en sak av teksten", "Lag ei sak av teksten", "Make an update from the text"];
+        public string GroupWorkFollows => words[
+            "Saken blir et utkast med referatet og gruppearbeidet. Blir det for langt, får den bare referatet.",
+            "Saka blir eit utkast med referatet og gruppearbeidet. Blir det for langt, får ho berre referatet.",
+            "The update will be a draft with the minutes and the group work. If that is too long, it gets only the minutes."];
     }
 }

@@ -1,0 +1,45 @@
+using System.Text;
+using NetworkBackend.Callers;
+using NetworkBackend.Proceedings;
+using NetworkBackend.Shared.Exports.Markup;
+using NetworkBackend.Shared.Exports.Passages;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>The text of an update about a whole gathering: its minutes, then each question with the notes of its tables.</summary>
+internal static class MinutesWithGroupWork
+{
+    /// <summary>Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.</summary>
+    public static async Task<UpdateText?> Read(IProceedingsGrain proceedings, Caller by, PartSource source, CancellationToken cancellation)
+    {
+        var groupWork = source.Part == PartId.Minutes ? await proceedings.GroupWork(by, cancellation) : null;
+        if (groupWork is not { Succeeded: true, Value.IsEmpty: false })
+        {
+            return null;
+        }
+
+        if ((await proceedings.Quote(by, source.Part, source.Version, cancellation)).Value is not { } minutes)
+        {
+            return null;
+        }
+
+        var body = minutes.Text;
+        foreach (var part in groupWork.Value)
+        {
+            var notes = await proceedings.Quote(by, part.Id, version: null, cancellation);
+            if (notes.Succeeded)
+            {
+                var level = part.Id.Table is null ? "##" : "###";
+                var heading = string.Join(' ', MarkdownInlines.Lines([new Words(notes.Value.Title)]));
+                body = $"{body.TrimEnd()}\n\n{level} {heading}\n\n{notes.Value.Text}";
+            }
+
+            if (Encoding.UTF8.GetByteCount(body) > UpdateTextLimits.Body)
+            {
+                return null;
+            }
+        }
+
+        return new(minutes.Language, minutes.Title, body);
+    }
+}
