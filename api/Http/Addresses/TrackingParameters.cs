@@ -54,9 +54,11 @@ internal static class TrackingParameters
         }
     }
 
-    /// <summary>The query without them, otherwise unchanged: with its question mark, or empty.</summary>
+    /// <summary>The query without them: with its question mark, or empty.</summary>
     internal static string Without(string query)
     {
+        // Links are copied from HTML, where & is written as &amp;.
+        query = query.Replace("&amp;", "&", StringComparison.Ordinal);
         var all = query[1..].Split('&');
         var kept = all.Where(it => !Is(it.Split('=', 2)[0])).ToArray();
         return kept.Length == all.Length ? query : kept.All(it => it.Length == 0) ? "" : $"?{string.Join('&', kept)}";
@@ -65,8 +67,7 @@ internal static class TrackingParameters
     /// <summary>True for the name of such a parameter, as written in the URL.</summary>
     internal static bool Is(string written)
     {
-        // Links are copied from HTML, where & is written as &amp;.
-        var name = Uri.UnescapeDataString(written.StartsWith("amp;", StringComparison.Ordinal) ? written[4..] : written);
+        var name = Uri.UnescapeDataString(written);
         return names.Contains(name) || beginnings.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase));
     }
 }

@@ -28,6 +28,38 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         }
     }
 
+    [Theory, InlineData("senteret", "til-alle", "04:00"), InlineData("apningstider", "til-alle", "04:00"), InlineData("senteret", "epost", "post@")]
+    public async Task saves_neither_profile_nor_hours_if_one_is_refused(string page, string field, string wrong)
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/{page}");
+        var closes = field == "til-alle" ? wrong : "16:00";
+        var email = field == "epost" ? wrong : "";
+
+        await kari.Press("Lagre", ("om", "Kaffe"), ("fra-alle", "09:00"), ("til-alle", closes), ("epost", email));
+        Assert.DoesNotContain("Kaffe", (await gateway.Public.Get($"/v1/centres/{centre}")).Said(), StringComparison.Ordinal);
+        (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsStatus(404);
+
+        await kari.Press("Lagre", ("til-alle", "16:00"), ("epost", ""));
+        Assert.Equal("Kaffe", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));
+        Assert.Contains("09:00", (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Said(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task points_out_the_unchanged_translation_of_an_offering()
+    {
+        var centre = await gateway.Centre();
+        using var kari = await Visitor.For(gateway, centre);
+        await kari.Open($"/desk/{centre}/tilbud/ny");
+        await kari.Press("Publiser", ("tittel-nb", "Prat"), ("tittel-en", "Chat"), ("uten-tider", "on"), ("nett", "on"));
+        await kari.Follow("Prat");
+
+        await kari.Press("Lagre", ("tittel-nb", "Prat for unge"));
+
+        Assert.Contains("men ikke teksten på engelsk", kari.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task points_out_a_translation_that_was_not_changed_with_its_original()
     {

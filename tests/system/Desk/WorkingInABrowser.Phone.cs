@@ -26,6 +26,12 @@ public partial class WorkingInABrowser
             await Assertions.Expect(page.Locator(".send button").First).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
+        foreach (var width in new[] { 320, 360, 390 })
+        {
+            await page.SetViewportSizeAsync(width, 844);
+            Assert.InRange(await page.EvaluateAsync<int>(MenuHeight), 44, 60);
+        }
+
         // Ten taps: the link to this form, the text, two for each file, the list of centres, two of them, and the button.
         await Assertions.Expect(page.Locator(".who summary").First).ToBeInViewportAsync(new() { Ratio = 1 });
         await Assertions.Expect(page.Locator("[name=tittel-nb]")).ToBeFocusedAsync();

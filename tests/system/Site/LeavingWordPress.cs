@@ -80,6 +80,7 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         await page.GetByLabel("Legg til bilder").SetInputFilesAsync(Enumerable.Range(0, 6).Select(it => Photo($"foto{it}")));
         await Expect(page.Locator("[data-picture]")).ToHaveCountAsync(5);
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto0.png: Bildet kom ikke fram");
+        await Expect(page.Locator(".trouble")).ToBeInViewportAsync();
         await page.Keyboard.TypeAsync("Salen\nScenen\nPanelet\nPausen\nBlomster\n");
         await page.GetByLabel("Bildetekst").First.ClickAsync();
         await page.Keyboard.TypeAsync("En\nTo\nTre\nFire\nFem\n");

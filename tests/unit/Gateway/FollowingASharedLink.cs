@@ -14,6 +14,7 @@ public class FollowingASharedLink
     [InlineData("?lang=nn&gclid=1", "?lang=nn")]
     [InlineData("?mc_cid=1&lang=nn&mc_eid=2", "?lang=nn")]
     [InlineData("?lang=nn&amp;utm_source=x", "?lang=nn")]
+    [InlineData("?lang=en&amp;limit=3&amp;q=a%26amp;b", "?lang=en&limit=3&q=a%26amp;b")]
     [InlineData("?utm%5Fsource=x", "")]
     [InlineData("?__cft__[0]=AZX&__tn__=-UK-R", "")]
     [InlineData("?msclkid=1&igshid=2&_ga=3&_hsenc=4&mkt_tok=5&ref=6", "")]

@@ -127,9 +127,11 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
         return [.. notable];
 
-        // The text has the title once as a property, and again if it is on a page.
+        // The text has the title once as a property, and again if it is on a page. There it can run over several lines.
         async Task<bool> HasHiddenTitle(AttachedFile file, string title) =>
-            title.Length > 0 && (await Texts([file], cancellation))[0].Text.AsSpan().Count(title) < 2;
+            title.Length > 0 && Letters((await Texts([file], cancellation))[0].Text).AsSpan().Count(Letters(title)) < 2;
+
+        static string Letters(string text) => string.Concat(text.Where(char.IsLetterOrDigit)).ToUpperInvariant();
     }
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>

@@ -77,6 +77,10 @@ internal static class FileWords
                 $"Fila «{name}» er noe annet enn navnet sier. Åpne den, og lagre den som PDF.",
                 $"Fila «{name}» er noko anna enn namnet seier. Opne ho, og lagre ho som PDF.",
                 $"The file ‘{name}’ is not what its name says. Open it, and save it as a PDF."],
+            _ when Path.GetExtension(name).ToUpperInvariant() is ".JPG" or ".JPEG" or ".PNG" or ".WEBP" or ".GIF" or ".HEIC" => words[
+                $"«{name}» er et bilde. Legg det til som bilde, ikke som fil.",
+                $"«{name}» er eit bilde. Legg det til som bilde, ikkje som fil.",
+                $"‘{name}’ is a picture. Add it as a picture, not as a file."],
             _ => words[
                 $"Vi kan ikke ta imot «{name}». Lagre den som PDF først.",
                 $"Vi kan ikkje ta imot «{name}». Lagre ho som PDF først.",

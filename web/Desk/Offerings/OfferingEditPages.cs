@@ -79,7 +79,8 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
 
         var saved = publishes ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
             : await grains.Offering(before.Id).ChangeSeries(edit.Command, facts, cancellation);
-        return saved.Select(after => ToPage(request, !publishes && HasLostDates(before, after) ? "datoer-ute" : done));
+        var address = UnchangedTranslations.AddTo($"{request.At.Home}/{Path}/{before.Id}", before.Facts.Texts, facts.Texts);
+        return saved.Select(after => DeskResponse.To(address, !publishes && HasLostDates(before, after) ? "datoer-ute" : done));
     }
 
     /// <summary>True if a date with its own times is off because the series has changed.</summary>

@@ -91,13 +91,6 @@ internal static class UpdateForm
         _ => Publication.Unscheduled,
     };
 
-    /// <summary>The languages whose text stayed as it was, although the original, which comes first, was changed.</summary>
-    public static IEnumerable<string> UnchangedTranslations(ImmutableArray<UpdateText> before, ImmutableArray<UpdateText> after)
-    {
-        var isChanged = before is [var original, ..] && after.Any(it => it.Language == original.Language && it != original);
-        return isChanged ? after.Intersect(before).Select(it => it.Language) : [];
-    }
-
     /// <summary>A language without title and text is none.</summary>
     private static ImmutableArray<UpdateText> TextsIn(DeskRequest request, UpdateText[] texts, Form form)
     {

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Microsoft.AspNetCore.WebUtilities;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
@@ -30,9 +29,6 @@ public sealed record UpdateFormModel(
 {
     public required GalleryForm Gallery { get; init; }
 
-    /// <summary>The languages that the writer left alone when they changed the original just now.</summary>
-    public ImmutableArray<string> UnchangedTranslations { get; init; } = [];
-
     /// <summary>True if other centres have their names on it, so that the writer has to say what a change is.</summary>
     public bool HasOtherNames => Saved?.Centres.Any(it => it.Consent == ConsentState.Accepted) == true;
 
@@ -45,9 +41,6 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 {
     /// <summary>The query parameter after a form that asked other centres.</summary>
     private const string Asked = "spurt";
-
-    /// <summary>The query parameter with the language of a translation that was not changed with its original.</summary>
-    private const string Unchanged = "uendret";
 
     public ImmutableArray<DeskPage> Pages =>
     [
@@ -123,7 +116,6 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         {
             Networks = networks,
             Gallery = gallery,
-            UnchangedTranslations = [.. UpdateForm.AllLanguages.Where(it => request.Query[Unchanged].Contains(it))],
         };
     }
 
@@ -156,11 +148,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var saved = request.Text("nar").Length > 0 && request.Time("nar") is null ? DeskWords.Unreadable(request.At.Words.GiveTime)
             : await (model.Saved is null ? update.Draft(request.Command(), draft, cancellation) : update.Revise(edit.Command, change, cancellation));
         var address = !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
-        foreach (var language in UpdateForm.UnchangedTranslations(model.Saved?.Content.Texts ?? [], content.Texts))
-        {
-            address = QueryHelpers.AddQueryString(address, Unchanged, language);
-        }
-
+        address = UnchangedTranslations.AddTo(address, model.Saved?.Content.Texts ?? [], content.Texts);
         if (saved.Succeeded)
         {
             await model.Gallery.EraseDiscarded(edit, cancellation);

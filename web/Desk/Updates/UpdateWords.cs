@@ -26,9 +26,9 @@ internal static class UpdateWords
             "Spør andre senter om dei står bak",
             "Ask other centres to stand behind it"];
         public string TranslationsAreUnchanged(string languages) => words[
-            $"Du endret saken, men ikke teksten på {languages}. Se om den fortsatt stemmer.",
-            $"Du endra saka, men ikkje teksten på {languages}. Sjå om han framleis stemmer.",
-            $"You changed the update, but not its text in {languages}. Check whether that is still right."];
+            $"Du endret originalen, men ikke teksten på {languages}. Se om den fortsatt stemmer.",
+            $"Du endra originalen, men ikkje teksten på {languages}. Sjå om han framleis stemmer.",
+            $"You changed the original, but not the text in {languages}. Check whether that is still right."];
         public string LanguagesAndMore => words[
             "Emneord, språk og flere valg", "Emneord, språk og fleire val", "Tags, languages and more options"];
         public string PublishLater => words["Publiser senere", "Publiser seinare", "Publish later"];

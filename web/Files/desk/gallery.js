@@ -98,6 +98,8 @@ function editGallery(gallery) {
       uploads = uploads.then(() => add(file, input.closest('li'), focused)).catch(reportError).then(() => {
         unsent.shift();
         status.textContent = '';
+        // The new rows have pushed the message out of view, and the button that publishes is always in view.
+        if (unsent.length === 0) gallery.querySelector('.trouble')?.scrollIntoView({ block: 'center' });
       });
     }
     input.value = '';
