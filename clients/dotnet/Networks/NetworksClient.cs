@@ -56,7 +56,7 @@ public sealed class NetworksClient
 
     /// <summary>
     /// Removes the network from a published item for good. The item's owner reads the reason.
-    /// <paramref name="kind"/> is <c>updates</c> or <c>activities</c>.
+    /// <paramref name="kind"/> is <c>updates</c>, <c>activities</c>, <c>offerings</c> or <c>consultations</c>.
     /// </summary>
     public Task RemoveItemAsync(
         string id, string kind, string item, string reason,

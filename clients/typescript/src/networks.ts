@@ -12,7 +12,7 @@ import type {
 } from "./types.js";
 import { path } from "./urls.js";
 
-type ItemKind = "updates" | "activities";
+type ItemKind = "updates" | "activities" | "offerings" | "consultations";
 type Result = Promise<Versioned<NetworkProfile>>;
 
 /** Networks and their memberships. Changes need a leader's key. */
