@@ -47,6 +47,7 @@ internal static class HearingWords
         public string WriteJointText => words["Høring eller kronikk", "Høyring eller kronikk", "Consultation or op-ed"];
         public string OurHearings => words["Våre høringer", "Våre høyringar", "Our consultations"];
         public string OurOpEds => words["Våre kronikker", "Våre kronikkar", "Our op-eds"];
+        public string ClosedJointTexts => words["Avsluttet", "Avslutta", "Closed"];
         public string OtherHearings => words["Andre åpne høringer", "Andre opne høyringar", "Other open consultations"];
     }
 }
