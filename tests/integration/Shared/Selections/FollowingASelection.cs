@@ -13,7 +13,8 @@ public sealed class FollowingASelection(RunningGateway shared)
 
     [Theory, OnDatabases]
     public Task tells_webhooks_and_subscribers(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, shared, it => Task.WhenAll(NewsByWebhook(it), AgendaByWebhook(it), NewsByWebSub(it), AgendaByWebSub(it)));
+        GatewayOnDatabase.Run(kind, shared, it => Task.WhenAll(
+            NewsByWebhook(it), AgendaByWebhook(it), NewsByWebSub(it), AgendaByWebSub(it), OpenConsultations(it)));
 
     private static async Task NewsByWebhook(RunningGateway gateway)
     {
@@ -100,6 +101,27 @@ public sealed class FollowingASelection(RunningGateway shared)
         var tag = gateway.Name("arbeid");
         await Subscribe(gateway, subscriber, $"feeds/activities.json?place=Løten&tag={tag}", "\"items\":[]");
         await Receives(subscriber, await Offer(gateway.Operator, await gateway.Centre(), tag));
+    }
+
+    private static async Task OpenConsultations(RunningGateway gateway)
+    {
+        const string Feed = "feeds/consultations.json?from=2097-05-06&to=2097-05-06";
+        await using var receiver = await Receiver.Start();
+        await using var subscriber = await Subscriber.Start();
+        var staff = gateway.Operator;
+        var text = new { kind = "op-ed", owner = await gateway.Centre(), title = "Bolig", issuer = "Avsenderen", deadline = "2097-05-06T12:00" };
+        var webhook = await Register(staff, receiver, $"/{Feed}");
+
+        var opEd = (await staff.Post("/v1/consultations", text)).IsStatus(201).Text("id");
+        var hearing = (await staff.Post("/v1/consultations", text with { kind = "oral-hearing" })).IsStatus(201).Text("id");
+        await Subscribe(gateway, subscriber, Feed, hearing);
+        await Expect(receiver, $"consultation.discovered {hearing} False");
+        Assert.DoesNotContain(subscriber.Has, it => it.Text.Contains(opEd, StringComparison.Ordinal));
+
+        (await staff.Post($"/v1/consultations/{hearing}/close", null)).IsStatus(200);
+        await Expect(receiver, $"consultation.closed {hearing} True");
+        await Receives(subscriber, "\"items\":[]");
+        await staff.Delete(webhook);
     }
 
     private static async Task Subscribe(RunningGateway gateway, Subscriber subscriber, string path, string expected)
