@@ -138,7 +138,7 @@ public class RandomHistories
         {
             var centre = _parties[_random.Next(_parties.Count)];
             var read = _written.Select(it => _random.Next(10) == 0 ? it[_random.Next(it.Count)] : it[^1]).ToArray();
-            var verdict = (Verdict)_random.Next(1, 6);
+            var verdict = _random.Next(2) == 0 ? Verdict.Sign : (Verdict)_random.Next(1, 6); // or few stories reach a quorum
             int[] except = verdict == Verdict.SignExcept ? [_random.Next(_written.Count) + 1] : [];
             CentreVerdict given = new(
                 centre, verdict, [.. except], null, [.. read.Select((text, i) => new SignedSection(i + 1, 0, Section(i + 1, text).Hash))], _now);
