@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Journals;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -11,13 +12,16 @@ namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>
 /// Deletes what people typed at the desk and did not save within a month, files that nothing has shown in that time, and parts of uploads that broke off.
-/// Every silo looks twice a day; deleting twice is harmless.
+/// Pictures that nothing has ever shown go after a year. Every silo looks twice a day; deleting twice is harmless.
 /// </summary>
 internal sealed partial class ForgottenTexts(
     StorageStart start, IEventStore store, TimeProvider clock, ClockWatch clockWatch, ILogger<ForgottenTexts> log) : BackgroundService
 {
     /// <summary>With the time between two looks, less than the 30 days that people are told.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(29);
+
+    /// <summary>A form that somebody goes on editing keeps its unsaved pictures beyond a month.</summary>
+    private static readonly TimeSpan picturesKept = TimeSpan.FromDays(365);
 
     /// <summary>Longer than any upload takes.</summary>
     private static readonly TimeSpan uploading = TimeSpan.FromDays(1);
@@ -41,6 +45,7 @@ internal sealed partial class ForgottenTexts(
                 Statement.Of($"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)")
                     with { Erases = true },
                 Statement.Of($"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"),
+                .. StoredPictures.EraseNeverUsed(storedBefore: now - picturesKept),
             ]),
             now, cancellation);
     }

@@ -21,6 +21,9 @@ internal sealed partial class FormerColleagues(
 {
     /// <summary>Long enough to notice a role that was ended by mistake, and to finish what the person had begun.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(30);
+    /// <summary>Staff of a centre that has closed down may still have to report, and to withdraw what it published.</summary>
+    private static readonly TimeSpan afterClosing = TimeSpan.FromDays(365);
+
     private static readonly TimeSpan between = TimeSpan.FromDays(1);
     private static readonly TimeSpan afterTheStart = TimeSpan.FromMinutes(10);
 
@@ -43,6 +46,8 @@ internal sealed partial class FormerColleagues(
                 NotErased(error);
             }
         }
+
+        await EndRolesAtClosedCentres(cancellation);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -59,6 +64,25 @@ internal sealed partial class FormerColleagues(
             {
                 NotErased(error);
             }
+        }
+    }
+
+    /// <summary>A role that was given after the closing gets a whole year, too.</summary>
+    private async Task EndRolesAtClosedCentres(CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        var roles = await database.Read(
+            Statement.Of($"""
+                SELECT a.person AS person, c.id AS centre FROM centre_row c JOIN authority_row a ON a.organisation = c.id
+                WHERE c.closing IS NOT NULL AND NOT EXISTS (
+                  SELECT 1 FROM journal j WHERE j.stream IN ('centre/o:' || c.id, 'person/p:' || a.person)
+                    AND j.type IN ('centre.closed', 'person.authority_granted') AND j.at >= {now - afterClosing})
+                """),
+            row => (row.Text("person"), row.Text("centre")), cancellation);
+        foreach (var (person, centre) in roles)
+        {
+            Command command = new(Caller.System, $"closed/{centre}/{person}/{now:O}", "") { IsExpiry = true };
+            await grains.Person(new(person)).Revoke(command, new(centre), cancellation);
         }
     }
 

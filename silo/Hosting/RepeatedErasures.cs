@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
@@ -51,9 +52,29 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
     private async Task Done(ImmutableArray<Erasure> recorded) => await database.Write(async session =>
     {
         await session.Execute([.. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.Number}"))]);
+        await session.Execute([.. recorded.Select(Listed)]);
         await session.Commit();
         return true;
     });
+
+    private Statement Listed(Erasure erasure)
+    {
+        var stream = erasure.Kind switch
+        {
+            Erasure.Text or Erasure.Replaced => erasure.Owner,
+            Erasure.Person => $"{grains.Person(new(erasure.Id)).GetGrainId()}",
+            Erasure.Picture => $"{grains.Picture(new(erasure.Id)).GetGrainId()}",
+            Erasure.File => $"{grains.File(new(erasure.Id)).GetGrainId()}",
+            _ => $"{grains.Activity(new(erasure.Owner)).GetGrainId()}",
+        };
+        Removal step = erasure.Kind switch
+        {
+            Erasure.Text or Erasure.Replaced => new("text-erased"),
+            _ when Erasure.Notes.Contains(erasure.Kind) => new("note-erased", erasure.Id),
+            _ => new($"{erasure.Kind}-erased", erasure.Id),
+        };
+        return RemovalRows.ListErasure(stream, step);
+    }
 
     private Task Record(Erasure it, CancellationToken cancellation) => it.Kind switch
     {

@@ -48,7 +48,7 @@ internal sealed partial class RepeatedRemovals(
         restore.IsUnfinished = false;
 
         var repeated = await RemovalRows.Repeated(readModel, cancellation);
-        var first = repeated.Take(MostLogged).Select(it => $"{it.Resource} {it.Step}");
+        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.Step}");
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 

@@ -20,7 +20,7 @@ public static class NetworkTelemetry
     private const string Requests = "Microsoft.AspNetCore";
 
     /// <summary>One span for each grain call.</summary>
-    private const string Calls = "Microsoft.Orleans.Application";
+    internal const string Calls = "Microsoft.Orleans.Application";
 
     private const int GrpcPort = 4317;
 
@@ -46,6 +46,7 @@ public static class NetworkTelemetry
                 .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql")
                 .AddProcessor(new ExceptionMessageFilter())
                 .AddProcessor(new PersonIdFilter())
+                .AddProcessor(new PollingFilter())
                 .AddOtlpExporter(exporter => To(exporter, settings, "v1/traces")))
             .WithMetrics(metrics => metrics
                 .AddMeter(Diagnostics.Name, "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel", "Microsoft.Orleans", "Npgsql",

@@ -23,10 +23,12 @@ public sealed partial record RestoreNote(
     string Type, string Title, string Page, RegistrationId? Registration = null, ActivityId? Activity = null);
 
 /// <summary>A step that the last restore has repeated.</summary>
-/// <param name="Resource">The type and id of what it changed, e.g. <c>key key-abc</c>.</param>
-/// <param name="Step">The step, as <c>erased.log</c> has it.</param>
+/// <param name="What">The kind of step, in words.</param>
+/// <param name="Item">The name of what it changed.</param>
+/// <param name="Details">Whose item that is, and the organisation, dates or field that the step is about.</param>
+/// <param name="Page">The address of the item within <c>/desk</c>; null if it has none.</param>
 [GenerateSerializer, Immutable, Alias("repeated-step")]
-public sealed partial record RepeatedStep(string Resource, string Step);
+public sealed partial record RepeatedStep(string What, string Item, string Details, string? Page);
 
 /// <summary>The types of tasks after a restore. The values are public and never change.</summary>
 public static class RestoreTaskTypes
@@ -61,5 +63,6 @@ public interface IRestoresGrain : IGrainWithStringKey
     Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation);
 
     /// <summary>Returns the steps that the last restore has repeated, in their order. Empty for others than operators.</summary>
-    [Alias("repeated")] Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, CancellationToken cancellation);
+    [Alias("repeated")]
+    Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation);
 }

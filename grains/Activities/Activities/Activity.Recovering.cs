@@ -1,14 +1,24 @@
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>What becomes of registrations after a restore and after downtime.</summary>
+/// <summary>What becomes of an activity after a restore and after downtime.</summary>
 internal sealed partial record Activity
 {
     /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
     public Decision<ActivityEvent> CancelAgain(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
         Seats.Find(id) is { State: not RegistrationState.Cancelled } who ? Ended(who, cause, now) : Decision.AlreadySo;
+
+    /// <summary>Repeats that a centre or a member left, or declined.</summary>
+    public Decision<ActivityEvent> LeaveAgain(OrganisationId organiser, DateTimeOffset now) =>
+        AsMember(Leave(Caller.System, organiser), organiser, now);
+
+    /// <summary>Drops a coming day of a course. Participants were told the first time, so they are asked nothing.</summary>
+    public Decision<ActivityEvent> CancelDayAgain(DateOnly day, DateTimeOffset now) =>
+        WithDaysMoved([new(day, Starts: null)], now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
 
     /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
     /// <param name="resumed">The end of the downtime.</param>

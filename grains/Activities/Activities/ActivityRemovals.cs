@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
+using System.Globalization;
 using NetworkBackend.Activities.Access;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -15,6 +18,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string OrganiserLeft = "organiser-left";
     private const string PartnerRemoved = "partner-removed";
     private const string RemovedByNetwork = "removed-by-network";
+    private const string NetworkRemoved = "network-removed";
+    private const string DayCancelled = "day-cancelled";
     private const string DoorLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
@@ -32,9 +37,13 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. Removal.When(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
             .. Removal.Lost(OrganiserLeft, before.Others.Parties, after.Others.Parties),
             .. Removal.Regained(OrganiserLeft, before.Others.Accepted, after.Others.Accepted),
+            .. Removal.Lost(OrganiserLeft, before.InvitedMembers.Parties, after.InvitedMembers.Parties),
+            .. Removal.Regained(OrganiserLeft, before.InvitedMembers.Accepted, after.InvitedMembers.Accepted),
             .. Removal.OfList(PartnerRemoved, before.Facts.Profile.Partners.Select(NameOf), after.Facts.Profile.Partners.Select(NameOf)),
             .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
             .. Removal.Lost(RemovedByNetwork, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
+            .. Removal.OfList(NetworkRemoved, Networks(before.Facts), Networks(after.Facts)),
+            .. CancelledDays(before.Facts, after.Facts),
             .. cancellations,
         ];
     }
@@ -49,7 +58,10 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
-            OrganiserLeft => state.Leave(Caller.System, new(removal.Subject)),
+            OrganiserLeft => state.LeaveAgain(new(removal.Subject), context.Now),
+            DayCancelled => state.CancelDayAgain(DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture), context.Now),
+            NetworkRemoved when Networks(facts).Contains(removal.Subject) =>
+                Write(facts with { Profile = facts.Profile with { Network = null } }),
             RemovedByNetwork => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
@@ -59,6 +71,27 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         Decision<ActivityEvent> Write(ActivityFacts changed) =>
             changed == facts ? Decision.AlreadySo : new ActivityChanged(changed, state.Rules, context.Now);
     }
+
+    public OrganisationId? OwnerOfErased(Activity state, ImmutableArray<string> hashes, string id) =>
+        state.Facts is { Profile.Title: "" } ? state.Owner : null;
+
+    /// <summary>Moving a day cancels nothing. Its new date is lost, so staff need the old one to move it again.</summary>
+    private static IEnumerable<Removal> CancelledDays(ActivityFacts before, ActivityFacts after)
+    {
+        if (ReferenceEquals(before, after))
+        {
+            return [];
+        }
+
+        var planned = Days(before);
+        var left = Days(after);
+        return Removal.OfList(DayCancelled, planned, left).Where(it => it.IsReversed || left.Length < planned.Length);
+    }
+
+    private static string[] Days(ActivityFacts facts) =>
+        [.. PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => $"{it.Day:O}")];
+
+    private static string[] Networks(ActivityFacts facts) => facts.Profile.Network is { } network ? [network.Value] : [];
 
     private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.Word()}";
 

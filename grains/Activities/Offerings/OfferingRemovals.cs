@@ -12,6 +12,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
     private const string Ended = "ended";
     private const string Paused = "paused";
     private const string MembersOnly = "members-only";
+    private const string NetworkRemoved = "network-removed";
 
     public IEnumerable<Removal> In(Transition<Offering, OfferingEvent> change)
     {
@@ -23,6 +24,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             .. Removal.When(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.Between(Restriction(before), Restriction(after)),
             .. ClosedDayRemovals.Between(before.Facts!.Times, after.Facts!.Times, change.Today),
+            .. Removal.OfList(NetworkRemoved, before.Facts.ShownIn ?? [], after.Facts.ShownIn ?? []),
         ];
     }
 
@@ -37,10 +39,17 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             ClosedDayRemovals.Kind => Write(facts with { Times = ClosedDayRemovals.Repeat(facts.Times, removal, context.Today) }),
             RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
                 new OfferingNetworkRemoved(new(removal.Subject), ReasonHash: null, context.Now),
+            NetworkRemoved => Write(Without(facts, new(removal.Subject))),
             _ => Decision.AlreadySo,
         };
 
         Decision<OfferingEvent> Write(OfferingFacts changed) => state.Change(Caller.System, changed, context.Now);
+    }
+
+    private static OfferingFacts Without(OfferingFacts facts, NetworkId network)
+    {
+        var left = (facts.ShownIn ?? []).Remove(network);
+        return facts with { ShownIn = left.IsEmpty ? null : left };
     }
 
     private static Removal[] Restriction(Offering offering) =>

@@ -17,6 +17,7 @@ internal static class RestoreWording
         [FieldText.Title, var language] => say["tittel", "title"] + Unless("nb", language),
         [FieldText.Body, var language] => say["tekst", "text"] + Unless("nb", language),
         [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
+        [FieldText.Erased] => say["det dere rettet", "det de retta", "what you corrected"],
         ["price"] => say["pris", "price"],
         ["place.venue"] => say["hus eller rom", "building or room"],
         ["place.address"] => say["adresse", "address"],

@@ -3,7 +3,6 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -13,7 +12,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Restores;
 
 [GrainType("restores"), StatelessWorker, Reentrant]
-internal sealed class RestoresGrain(IReadModel readModel, IEventStore store, LastRestore restore, TimeProvider clock) : Grain, IRestoresGrain
+internal sealed class RestoresGrain(
+    IReadModel readModel, IEventStore store, LastRestore restore, RestoredItems items, TimeProvider clock) : Grain, IRestoresGrain
 {
     public async Task<ImmutableArray<RestoreNote>> Notes(
         Caller by, OrganisationId organisation, string language, CancellationToken cancellation)
@@ -34,7 +34,7 @@ internal sealed class RestoresGrain(IReadModel readModel, IEventStore store, Las
             notes.Add(type switch
             {
                 RestoreTaskTypes.Check => new(type, RestoreWording.Lost(lost, say), RestoreTaskTypes.Page),
-                RestoreTaskTypes.Texts => await EmptiedField(stream, detail, say, cancellation),
+                RestoreTaskTypes.Texts => await EmptiedField(by, stream, detail, say, cancellation),
                 _ => await Participant(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
             });
         }
@@ -55,8 +55,27 @@ internal sealed class RestoresGrain(IReadModel readModel, IEventStore store, Las
         return null;
     }
 
-    public async Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, CancellationToken cancellation) =>
-        by.IsOperator ? await RemovalRows.Repeated(readModel, cancellation) : [];
+    public async Task<ImmutableArray<RepeatedStep>> Repeated(Caller by, string language, CancellationToken cancellation)
+    {
+        if (!by.IsOperator)
+        {
+            return [];
+        }
+
+        Phrases say = new(language);
+        List<RepeatedStep> steps = [];
+        foreach (var (stream, removal) in await RemovalRows.Repeated(readModel, cancellation))
+        {
+            var item = await items.Find(by, stream, say, cancellation) ?? new(GrainAccess.IdOfStream(stream));
+            var owner = await items.NameOf(item.Owner, cancellation);
+            var subject = await items.SubjectOf(removal, say, cancellation);
+            var details = new[] { owner, subject }.OfType<string>().Except([item.Title]);
+            var page = item is { Owner: not null, Page: not null } ? $"{item.Owner}/{item.Page}" : null;
+            steps.Add(new(StepWording.Of(stream.Split('/')[0], removal.Kind, say), item.Title, string.Join(" · ", details), page));
+        }
+
+        return [.. steps];
+    }
 
     /// <summary>The empty owner of the whole site's tasks if the organisation edits that, and otherwise the organisation itself.</summary>
     private async Task<string> SharedOwner(OrganisationId organisation, CancellationToken cancellation)
@@ -72,29 +91,8 @@ internal sealed class RestoresGrain(IReadModel readModel, IEventStore store, Las
     }
 
     /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
-    private async Task<RestoreNote?> EmptiedField(string stream, string field, Phrases say, CancellationToken cancellation)
-    {
-        var id = GrainAccess.IdOfStream(stream);
-        switch (stream.Split('/')[0])
-        {
-            case "offering":
-                var offering = (await GrainFactory.Offering(new(id)).Get(Caller.System, cancellation)).Value;
-                return offering is { State: not OfferingState.Ended, Facts.Texts: [var text, ..] } ? Note(text.Title, $"tilbud/{id}") : null;
-            case "page":
-                var page = (await GrainFactory.Page(new(id)).Get(cancellation)).Value;
-                return page is { Texts: [var first, ..] } ? Note(first.Title, $"sider/{id}") : null;
-            case "network":
-                var network = (await GrainFactory.Network(new(id)).Get(cancellation)).Value;
-                return Note(network?.Profile.Name ?? id, $"nettverk/{id}");
-            case "member":
-                return Note(say["Organisasjonen", "The organisation"], "organisasjonen");
-            case "hours":
-                return Note(say["Åpningstider", "Opningstider", "Opening hours"], "apningstider");
-            default:
-                return Note(say["Hjelpeord", "Help words"], "hjelpeord");
-        }
-
-        RestoreNote Note(string item, string address) =>
-            new(RestoreTaskTypes.Texts, $"{item}: {RestoreWording.Field(field, say)}", address);
-    }
+    private async Task<RestoreNote?> EmptiedField(Caller by, string stream, string field, Phrases say, CancellationToken cancellation) =>
+        await items.Find(by, stream, say, cancellation) is { HasEnded: false, Page: { } page } item
+            ? new(RestoreTaskTypes.Texts, $"{item.Title}: {RestoreWording.Field(field, say)}", page)
+            : null;
 }

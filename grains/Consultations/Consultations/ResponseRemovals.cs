@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -38,7 +39,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         {
             Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
             LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
-            PartyGone => response.LeaveAgain(new(removal.Subject)),
+            PartyGone => Leave(state, new(removal.Subject)),
             SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
                 response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),
             RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
@@ -46,6 +47,11 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             _ => Decision.AlreadySo,
         };
     }
+
+    /// <summary>The party that registered the text would otherwise keep its access as the owner.</summary>
+    private static Decision<ConsultationEvent> Leave(Consultation state, OrganisationId party) =>
+        state.Response.LeaveAgain(party).Then(events =>
+            party == state.Owner && !events.IsEmpty ? new ConsultationTaken(state.With(events).Response.Lead) : Decision.AlreadySo);
 
     private static IEnumerable<string> Signatures(JointResponse response) =>
         from verdict in response.Verdicts

@@ -3,13 +3,14 @@ using NetworkBackend.Ids;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Files;
 
 /// <summary>Reentrant, because it asks the things that show the file, and they ask for it.</summary>
 [GrainType("file"), Reentrant]
-internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadModel readModel, TimeProvider clock)
+internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadModel readModel, LostItems lost, TimeProvider clock)
     : EventSourcedGrain<StoredFile, FileEvent>(journal), IFileGrain
 {
     private FileId Id => new(IdText);
@@ -23,6 +24,11 @@ internal sealed class FileGrain(IJournal<StoredFile, FileEvent> journal, IReadMo
         if (IsExternalAndStored)
         {
             return await StoredBefore(command.By, cancellation);
+        }
+
+        if (command.By.MayEditFor(draft.Owner) && await lost.IsErasedUpload(IdText, cancellation))
+        {
+            return FileRefusals.Erased;
         }
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);

@@ -8,6 +8,7 @@ using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
 using Orleans.Concurrency;
@@ -17,7 +18,7 @@ namespace NetworkBackend.Pictures;
 /// <summary>Reentrant, because it asks the things that show the picture, and they ask for it.</summary>
 [GrainType("picture"), Reentrant]
 internal sealed class PictureGrain(
-    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds, TimeProvider clock)
+    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds, LostItems lost, TimeProvider clock)
     : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
 {
     private PictureId Id => new(IdText);
@@ -32,6 +33,11 @@ internal sealed class PictureGrain(
         if (IsExternalAndStored)
         {
             return await StoredBefore(command.By, cancellation);
+        }
+
+        if (command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation))
+        {
+            return PictureRefusals.Erased;
         }
 
         // A member that cannot publish still has a logo, which its leaders upload.

@@ -49,6 +49,20 @@ internal static class StoredPictures
             """) with { Erases = true },
     ];
 
+    /// <summary>Erases pictures that no item, draft or earlier version has ever had.</summary>
+    public static ImmutableArray<Statement> EraseNeverUsed(DateTimeOffset storedBefore)
+    {
+        const string NeverUsed = """
+            SELECT p.id FROM picture p WHERE NOT EXISTS (SELECT 1 FROM picture_use u WHERE u.picture = p.id)
+              AND (SELECT j.at FROM journal j WHERE j.stream = 'picture/b:' || p.id AND j.version = 1) < @p0
+            """;
+        return
+        [
+            new($"DELETE FROM picture_file WHERE picture IN ({NeverUsed})", [storedBefore]) { Erases = true },
+            new($"DELETE FROM picture WHERE id IN ({NeverUsed})", [storedBefore]) { Erases = true },
+        ];
+    }
+
     /// <summary>The picture in a row with <see cref="Columns"/>; null if there is none.</summary>
     public static ShownPicture? Of(IRow row) => row.TextOrNull("picture") is not { } id ? null : new(
         new(id), new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),

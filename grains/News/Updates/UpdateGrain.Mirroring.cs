@@ -20,6 +20,7 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
+        await KeepRemoved(post.Draft.Owner, post.Draft.Content.Texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             await Journal.Settled(cancellation);

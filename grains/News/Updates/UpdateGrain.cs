@@ -9,6 +9,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.UnsavedTexts;
 using Orleans.Concurrency;
@@ -19,7 +20,8 @@ namespace NetworkBackend.Updates;
 /// <remarks>There are far more updates than other grains, and most are used once, so they leave the memory early.</remarks>
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
-    IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, ActiveUpdate active, TimeProvider clock)
+    IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, ActiveUpdate active,
+    LostItems lost, TimeProvider clock)
     : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
 {
     private UpdateId Id => new(IdText);
@@ -167,12 +169,13 @@ internal sealed partial class UpdateGrain(
         return outcome;
     }
 
-    public Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
+    public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
+        await KeepRemoved(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
         var (said, stored) = UpdateTexts.Of(new([news.Text], [], [], [], Picture: news.Picture) { Media = news.Media });
         var link = news.Link is null ? null : WrittenText.Of("", news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, said.Texts[0]);
-        return Record(
+        return await Record(
             command, (it, _) => it.Import(news, from, said, Clock.Now()),
             new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], RememberNothing: true), cancellation);
     }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -18,6 +19,12 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string InvitationEnded = "invitation-ended";
     private const string NetworkRemoved = "network-removed";
     private const string RemovedByNetwork = "removed-by-network";
+    private const string MirroringEnded = "mirroring-ended";
+    private const string Delayed = "delayed";
+    private const string MembersOnly = "members-only";
+
+    /// <summary>The steps by which staff take a whole update away.</summary>
+    public static ImmutableArray<string> Endings { get; } = [Withdrawn, Deleted];
 
     public IEnumerable<Removal> In(Transition<Update, UpdateEvent> change)
     {
@@ -39,6 +46,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.Regained(ConsentEnded, before.Accepted, after.Accepted),
             .. Removal.OfList(NetworkRemoved, before.Said.Networks, after.Said.Networks),
             .. after.State == UpdateState.Published ? [] : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
+            .. Removal.When(MirroringEnded, before.External is { IsTakenOver: true }, after.External is { IsTakenOver: true }),
+            .. Removal.Between(Schedule(before), Schedule(after)),
+            .. Removal.When(MembersOnly, before.IsForMembers, after.IsForMembers),
         ];
     }
 
@@ -49,12 +59,26 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         WithdrawnAtSource => state.WithdrawAtSource(state.SystemEditor, RemovalContext.Reason.Hash, context.Now),
         Deleted => state.Delete(state.SystemEditor, context.Now),
         Unscheduled => state.Unschedule(state.SystemEditor),
+        MirroringEnded when state.External is { IsTakenOver: false } => Write(state, state.Said, atSource: false, context.Now),
+        Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
+
+        // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
+        MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
         InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(new(removal.Subject)),
         ConsentEnded => EndConsent(state, new(removal.Subject)),
         RemovedByNetwork => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
         NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
         _ => Decision.AlreadySo,
     };
+
+    public OrganisationId? OwnerOfErased(Update state, ImmutableArray<string> hashes, string id)
+    {
+        string?[] shown = [state.Said.Attached, .. state.Said.Texts.Select(it => it.Hash), .. state.Said.CaptionHashes()];
+        return shown.Intersect(hashes).Any() ? state.Owner : null;
+    }
+
+    private static Removal[] Schedule(Update update) =>
+        update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) => update.Others.Of(party) switch
     {
@@ -71,6 +95,14 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         }
 
         var said = update.Said with { Networks = update.Said.Networks.Remove(network) };
-        return update.State == UpdateState.Published ? new UpdateRevised(update.Revision + 1, said, now) : new UpdateEdited(said);
+
+        // Whether a mirrored update still follows its website is a step of its own.
+        var atSource = update.External is not null;
+        return Write(update, said, atSource, now);
     }
+
+    private static Decision<UpdateEvent> Write(Update update, ContentHashes said, bool atSource, DateTimeOffset now) =>
+        update.State == UpdateState.Published
+            ? new UpdateRevised(update.Revision + 1, said, now, atSource)
+            : new UpdateEdited(said, atSource);
 }

@@ -1,16 +1,35 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>Centres that have closed down. The successor is not repeated, because the backup may lack it.</summary>
+/// <summary>Centres that have closed down, and where their visitors are sent.</summary>
 internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
 {
     private const string ClosedDown = "closed-down";
+    private const string SucceededBy = "succeeded-by";
 
     public IEnumerable<Removal> In(Transition<Centre, CentreEvent> change) =>
-        Removal.When(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null);
+    [
+        .. Removal.When(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
+        .. Removal.Between(Succession(change.Before), Succession(change.After)),
+    ];
 
-    public Decision<CentreEvent> Repeat(Centre state, Removal removal, RemovalContext context) =>
-        state.Closing is null ? new CentreClosed(new(context.Now, Successor: null)) : Decision.AlreadySo;
+    public Decision<CentreEvent> Repeat(Centre state, Removal removal, RemovalContext context) => (removal.Kind, state.Closing) switch
+    {
+        (ClosedDown, null) => new CentreClosed(new(context.Now, Successor: null)),
+        (SucceededBy, { } closing) when closing.Successor?.Value != removal.Subject =>
+            new CentreClosed(closing with { Successor = new(removal.Subject) }),
+        _ => Decision.AlreadySo,
+    };
+
+    public OrganisationId? RequiredCentre(Removal removal) => removal.Kind == SucceededBy ? new(removal.Subject) : null;
+
+    public OrganisationId? OwnerOfErased(Centre state, ImmutableArray<string> hashes, string id) =>
+        state.Profile is { Name: "" } ? new(id) : null;
+
+    private static Removal[] Succession(Centre centre) =>
+        centre.Closing?.Successor is { } successor ? [new(SucceededBy, successor.Value)] : [];
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 
@@ -23,13 +22,13 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
             return Decision.AlreadySo;
         }
 
-        if (removal is not { Kind: Replaced, Parts: [var successor, var seconds] })
+        if (removal is not { Kind: Replaced, Parts: [var successor, _] })
         {
             return new KeyRevoked(context.Now);
         }
 
         // The successor is lost, so a program needs the old key for the rest of the overlap.
-        var until = DateTimeOffset.FromUnixTimeSeconds(long.Parse(seconds, CultureInfo.InvariantCulture));
+        var until = removal.TimeAt(1);
         return until > context.Now ? new KeyRotated(new(successor), until) : new KeyRevoked(context.Now);
     }
 }

@@ -35,7 +35,9 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         var stored = WrittenText.Of("", reason);
         if (await journal.ErasedAgain(hashes, stored, cancellation) is { IsEmpty: false } events)
         {
-            await Record(command, _ => events, AppendExtras.None with { Texts = [stored], ErasesTexts = true }, cancellation);
+            var task = RemovalLog.TaskAfterErasure(journal, hashes);
+            var extras = AppendExtras.None with { Texts = [stored], ErasesTexts = true, Personal = task };
+            await Record(command, _ => events, extras, cancellation);
         }
     }
 

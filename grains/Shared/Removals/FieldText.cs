@@ -16,6 +16,9 @@ internal sealed partial record FieldText(string Field, string Text)
     public const string Body = "body";
     public const string Reason = "reason";
 
+    /// <summary>Stands for all that staff erased on request, which is not logged by field.</summary>
+    public const string Erased = "erased";
+
     /// <summary>The fields that have lost a word. Punctuation, case and the order of words do not count.</summary>
     public static IEnumerable<string> WithRemovedWords(IEnumerable<FieldText> before, IEnumerable<FieldText> after)
     {

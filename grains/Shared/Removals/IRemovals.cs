@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -14,6 +15,12 @@ internal interface IRemovals<TState, TEvent>
 
     /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
     Decision<TEvent> Repeat(TState state, Removal removal, RemovalContext context);
+
+    /// <summary>A centre that has to be open for the step to be repeated. The backup may lack it.</summary>
+    OrganisationId? RequiredCentre(Removal removal) => null;
+
+    /// <summary>Who has to write the item again, now that these texts are erased; null if it shows none of them.</summary>
+    OrganisationId? OwnerOfErased(TState state, ImmutableArray<string> hashes, string id) => null;
 }
 
 /// <summary>What one command changes.</summary>

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>A step that took access, publicity or words away. Its names are stored in <c>erased.log</c> permanently.</summary>
@@ -12,6 +14,10 @@ internal sealed record Removal(string Kind, string Subject = "")
     public string Step => Subject.Length == 0 ? Kind : $"{Kind}:{string.Join(',', Parts.Select(Uri.EscapeDataString))}";
 
     public string[] Parts => Subject.Split(',');
+
+    /// <summary>Reads a part that has an instant, in seconds since 1970.</summary>
+    public DateTimeOffset TimeAt(int part) =>
+        DateTimeOffset.FromUnixTimeSeconds(long.Parse(Parts[part], CultureInfo.InvariantCulture));
 
     public static Removal Parse(string step) =>
         step.Split(':', 2) is [var kind, var subject] ? new(kind, Uri.UnescapeDataString(subject)) : new(step);

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Restores;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -10,6 +12,7 @@ namespace NetworkBackend.Shared.Removals;
 internal sealed class RemovalLog<TState, TEvent>(
     IAggregateDefinition<TState, TEvent> definition,
     IEventStore store,
+    IReadModel readModel,
     TimeProvider clock,
     IRemovals<TState, TEvent>? removals = null,
     IEditedTexts<TState, TEvent>? edited = null) where TEvent : class
@@ -60,6 +63,11 @@ internal sealed class RemovalLog<TState, TEvent>(
         var stream = journal.Stream;
         var state = journal.Durable.State;
         RemovalContext context = new(stream, clock.Now());
+        if (removals?.RequiredCentre(removal) is { } centre && !await IsOpen(centre, cancellation))
+        {
+            return new(Decision.AlreadySo, AppendExtras.Silent);
+        }
+
         if (edited is null || removal.Kind is not (WordsRemoved or VersionsErased))
         {
             var decision = removals?.Repeat(state, removal, context) ?? Decision.AlreadySo;
@@ -86,6 +94,20 @@ internal sealed class RemovalLog<TState, TEvent>(
             : ErasedTexts.Of(stream, replaced) with { Remaining = [EventJson<TEvent>.Write(change)] };
         ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
         return new(events, erasure with { Personal = RemovalRows.Unlogged(erasure.Personal).Add(task) });
+    }
+
+    /// <summary>The task for an item whose correction is lost, while the version in the backup had to be erased again.</summary>
+    public ImmutableArray<Statement> TaskAfterErasure(IJournal<TState, TEvent> journal, ImmutableArray<string> hashes)
+    {
+        var owner = removals?.OwnerOfErased(journal.Durable.State, hashes, GrainAccess.IdOfStream(journal.Stream));
+        return owner is null ? [] : [RemovalRows.AddTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
+    }
+
+    private async Task<bool> IsOpen(OrganisationId centre, CancellationToken cancellation)
+    {
+        var found = await readModel.Query(
+            $"SELECT id FROM centre_row WHERE id = {centre.Value} AND closing IS NULL", row => row.Text("id"), cancellation);
+        return !found.IsEmpty;
     }
 
     /// <summary>Reads the texts that an edit deletes, and returns its steps for the state after it.</summary>

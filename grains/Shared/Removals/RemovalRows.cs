@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Members;
-using NetworkBackend.Restores;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Shared.Removals;
@@ -43,11 +42,16 @@ internal static class RemovalRows
         ON CONFLICT DO NOTHING
         """);
 
-    /// <summary>The steps that the last restore has repeated, in their order.</summary>
-    public static Task<ImmutableArray<RepeatedStep>> Repeated(IReadModel readModel, CancellationToken cancellation) =>
-        readModel.Query(
-            $"SELECT stream, step FROM removal WHERE repeated ORDER BY number",
-            row => new RepeatedStep(ResourceOf(row.Text("stream")), row.Text("step")), cancellation);
+    /// <summary>Adds a repeated erasure to the operators' list. It has its own line in the file, so this one gets no number.</summary>
+    public static Statement ListErasure(string stream, Removal erasure) => Statement.Of($"""
+        INSERT INTO removal (stream, step, number, reversed, repeated) VALUES ({stream}, {erasure.Step}, 0, FALSE, TRUE)
+        ON CONFLICT (stream, step) DO UPDATE SET repeated = TRUE
+        """);
 
-    private static string ResourceOf(string stream) => $"{stream.Split('/')[0]} {GrainAccess.IdOfStream(stream)}";
+    /// <summary>The steps that the last restore has repeated, in their order.</summary>
+    public static Task<ImmutableArray<(string Stream, Removal Removal)>> Repeated(
+        IReadModel readModel, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT stream, step FROM removal WHERE repeated ORDER BY number, step, stream",
+            row => (row.Text("stream"), Removal.Parse(row.Text("step"))), cancellation);
 }

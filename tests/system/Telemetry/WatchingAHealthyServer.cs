@@ -40,6 +40,7 @@ public class WatchingAHealthyServer
         Assert.All(gauges, it => Assert.InRange(collector.Gauge(it)!.Value, 0, LimitOf(it)));
         Assert.InRange(collector.Gauge("network.disk.free")!.Value, 1, collector.Gauge("network.disk.size")!.Value);
         Assert.DoesNotContain(collector.Instruments, it => it.Name == "db.client.operation.failed");
+        Assert.DoesNotContain(collector.Spans, it => it is { Scope: "Npgsql" or "Microsoft.Orleans.Application", Parent: "" });
         Assert.DoesNotMatch("SqliteException|PostgresException|StorageException", collector.Text);
     }
 

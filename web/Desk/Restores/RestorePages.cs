@@ -34,8 +34,11 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
         return refusal is null ? DeskResponse.To(request.At.Home, "lagret") : await Show(request.With(refusal), cancellation);
     }
 
-    private async Task<DeskResponse> ShowRepeated(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<RepeatedStepsPage>(request.At, await grains.Restores.Repeated(request.By, cancellation));
+    private async Task<DeskResponse> ShowRepeated(DeskRequest request, CancellationToken cancellation)
+    {
+        var steps = await grains.Restores.Repeated(request.By, request.At.Words.Language, cancellation);
+        return await renderer.Desk<RepeatedStepsPage>(request.At, steps);
+    }
 
     /// <summary>The activity decides whether the caller may know who the participant is.</summary>
     private async Task<RestoreNote> WithName(RestoreNote note, Caller by, CancellationToken cancellation)

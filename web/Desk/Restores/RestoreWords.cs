@@ -21,9 +21,9 @@ internal static class RestoreWords
             "Dei som melde seg på i denne tida, står ikkje på lista. Dei kan kome likevel.",
             "People who signed up in this period are not on the list. They may still come."];
         public string CheckTextsAfterRestore => words[
-            "Legg inn nye saker, svar og kolleger en gang til.",
-            "Legg inn nye saker, svar og kollegaer ein gong til.",
-            "Enter new updates, answers and colleagues once more."];
+            "Legg inn nye saker, svar og kolleger en gang til. Gjør om igjen det dere rettet i tekster og bilder.",
+            "Legg inn nye saker, svar og kollegaer ein gong til. Gjer om att det de retta i tekstar og bilete.",
+            "Enter new updates, answers and colleagues once more. Repeat your corrections of texts and pictures."];
         public string CheckRemovalsAfterRestore => words[
             "Se etter at det dere avlyste, trakk tilbake eller fjernet, fortsatt er borte.",
             "Sjå etter at det de avlyste, trekte tilbake eller fjerna, framleis er borte.",
@@ -60,6 +60,14 @@ internal static class RestoreWords
             "Dette ble fjernet på nytt",
             "Dette vart fjerna på nytt",
             "What was taken away again"];
+        public string RepeatedStepsLead => words[
+            "Noen fjernet dette etter at sikkerhetskopien ble tatt. Serveren har gjort det en gang til.",
+            "Nokon fjerna dette etter at tryggingskopien vart teken. Tenaren har gjort det ein gong til.",
+            "Somebody took this away after the backup was made. The server has done so once more."];
+        public string IfStepsAreMissing => words[
+            "Mangler det noe? Stopp serveren, legg den nyeste erased.log i datamappa, og start én gang med --restored.",
+            "Manglar det noko? Stopp tenaren, legg den nyaste erased.log i datamappa, og start éin gong med --restored.",
+            "Is something missing? Stop the server, put the newest erased.log into the data folder, and start once with --restored."];
         public string NothingWasRepeated => words[
             "Ingenting er fjernet på nytt.",
             "Ingenting er fjerna på nytt.",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Monitoring;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Tests.Webhooks;
@@ -21,8 +22,12 @@ public class HearingOfARestore
         await server.Enter(await server.Activity(owner, days: 2), "per");
         await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 9), "liv");
         await server.Make("/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
+        var report = await server.Make("/v1/updates", new { owner, texts = RestartedServer.InBokmal("Tur", "Vi gikk."), byline = "Kari" });
+        var course = await server.Activity(owner, days: 20);
         await server.Subjects("kari");
         await server.BackUp();
+        await server.Do("PATCH", report, new { byline = "Styret", eraseEarlier = true });
+        await server.Do("PATCH", course, new { title = "Kurs", eraseEarlier = true });
         var lost = await server.Do("PATCH", offering, new { price = "30 kroner" });
         await server.Do("PATCH", mistyped, new { email = "rett@example.org" });
         await server.Do("POST", $"{tomorrow}/shape", new { to = "digital", reason = "Snø" });
@@ -47,15 +52,19 @@ public class HearingOfARestore
 
         using var operating = await SignedInOperator.At(server.Gateway);
         await operating.Follow("Dette ble fjernet på nytt");
-        Assert.Matches("(?s)(?=.*words-removed:price)(?=.*email-corrected)", operating.Text);
+        string[] steps = ["Slettede tekster.*Tur", "Tømte felt.*Vaffeltreff.*pris", "Gamle e-postadresser.*Fagdag"];
+        var list = operating.Text.ReplaceLineEndings(" ");
+        Assert.All(steps, it => Assert.True(Regex.IsMatch(list, it), list));
+        Assert.DoesNotContain("Feilskrevet", operating.Text, StringComparison.Ordinal);
 
+        const string Emptied = "Uten tittel: det dere rettet; Vaffeltreff: pris; Tur: det dere rettet";
         using var reader = await Visitor.For(server.Gateway, owner, "reader");
-        await reader.Follow("Vaffeltreff: pris");
+        await reader.Follow(Emptied);
         Assert.DoesNotContain("Feilskrevet", reader.Text, StringComparison.Ordinal);
 
         using var editor = await Visitor.For(server.Gateway, owner);
         Assert.Matches(@"Tapt: 3.11.2026 kl. 9.\d\d – 3.11.2026 kl. 12.\d\d", editor.Text);
-        await editor.Follow("Vaffeltreff: pris");
+        await editor.Follow(Emptied);
         Assert.Contains("Fagdag: Feilskrevet", editor.Text, StringComparison.Ordinal);
         await editor.Press("Vi har sjekket");
         Assert.DoesNotContain("Tapt:", editor.Text, StringComparison.Ordinal);

@@ -7,10 +7,13 @@ namespace NetworkBackend.Tests.Restores;
 internal sealed record Removable(string Name, Func<Task<bool>> IsThere, Func<Task> Take, Func<Task>? GiveBack = null);
 
 /// <summary>Makes one of everything that a restore must not give back, through the API.</summary>
-internal sealed class RemovableThings(RestartedServer server, Receiver receiver, string owner, string other)
+internal sealed partial class RemovableThings(RestartedServer server, Receiver receiver, string owner, string other)
 {
     public async Task<Removable[]> Make() =>
-        [.. await Access(), .. await Organisations(), .. await News(), .. await Activities(), .. await Participants(), .. await Weekly()];
+    [
+        .. await Access(), .. await Organisations(), .. await News(), .. await Activities(), .. await Participants(), .. await Weekly(),
+        .. await Members(), .. await InNetworks(), .. await Pictures(), .. await Mirrored(), .. await Plans(), .. await Successors(),
+    ];
 
     private async Task<Removable[]> Access()
     {
@@ -41,7 +44,7 @@ internal sealed class RemovableThings(RestartedServer server, Receiver receiver,
         await server.Do("PATCH", network, new { purpose = "Vi lærer sammen", contact = "Kari svarer" });
         return
         [
-            new("membership", Shows($"{network}/members", $"\"{other}\""), Sends("POST", $"{network}/members/{other}/leave"), Join),
+            new("membership", Is($"{network}/members/{other}", "active"), Sends("POST", $"{network}/members/{other}/leave"), Join),
             new("network's contact", Shows(network, "Kari svarer"), Sends("PATCH", network, new { contact = "Ring oss" })),
             new("network's purpose", Shows(network, "sammen"), Sends("PATCH", network, new { purpose = "Vi lærer" })),
             new("centre", async () => !await server.Service<IGrainFactory>().Centre(new(centre.Split('/')[^1])).IsClosed(default),
@@ -83,7 +86,10 @@ internal sealed class RemovableThings(RestartedServer server, Receiver receiver,
         var cancelled = await server.Activity(owner, days: 20);
         var postponed = await server.Activity(owner, days: 20);
         var joint = await server.Activity(owner, days: 20, organisers: other);
-        var door = (await server.Do("POST", $"{joint}/door-link")).Text("link").Split('/')[^1];
+
+        // An organiser that leaves ends the door link too, so that has an activity of its own.
+        var staffed = await server.Activity(owner, days: 20);
+        var door = (await server.Do("POST", $"{staffed}/door-link")).Text("link").Split('/')[^1];
         var id = joint.Split('/')[^1];
         await server.Enter(cancelled, "kari");
         return
@@ -93,8 +99,8 @@ internal sealed class RemovableThings(RestartedServer server, Receiver receiver,
             new("listing", Shows($"/v1/activities?centre={owner}", id),
                 Sends("PATCH", joint, new { listed = false }), Sends("PATCH", joint, new { listed = true })),
             new("organiser", Shows(joint, $"\"{other}\""), Sends("POST", $"{joint}/organisers/{other}/leave")),
-            new("door link", async () => (await server.Service<IGrainFactory>().Activity(new(id)).Door(door, default)).Succeeded,
-                Sends("DELETE", $"{joint}/door-link")),
+            new("door link", async () => (await server.Service<IGrainFactory>().Activity(new(staffed.Split('/')[^1])).Door(door, default)).Succeeded,
+                Sends("DELETE", $"{staffed}/door-link")),
         ];
 
         Func<Task> Shape(string activity, string to) => Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });

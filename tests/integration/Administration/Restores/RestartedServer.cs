@@ -6,7 +6,9 @@ using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Files;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Requests;
 using NetworkBackend.Tests.Storage;
 
@@ -110,6 +112,15 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         owner, publish = true, kind = "drop-in", access = "walk-in", town = "Hamar", times = Daily, price = "20 kroner",
         texts = InBokmal("Vaffeltreff", "Vi har kaffe."),
     });
+
+    public async Task<string> Picture(string owner) => (await Upload("pictures", $"owner={owner}&alt=")).IsStatus(201).Text("id");
+
+    public async Task<Reply> Upload(string list, string query)
+    {
+        using ByteArrayContent file = new(list == "files" ? Papers.Pdf("Rapport") : Drawings.Png(8, 6));
+        file.Headers.ContentType = new(list == "files" ? "application/pdf" : "image/png");
+        return await Gateway.Operator.Send("POST", $"/v1/{list}?{query}", file);
+    }
 
     public static object[] Daily { get; } = [new { days = "mon tue wed thu fri sat sun".Split(), starts = "12:00", ends = "14:00" }];
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
@@ -23,7 +24,9 @@ public class RestoringWhatWasTakenAway
             items.AddRange(new EditedItem(server, $"/v1/pages/{owner}"), new(server, await server.Offering(owner)));
         }
 
-        Assert.Empty(await Missing(things));
+        LostPosts posts = new(server, await server.Gateway.Centre());
+        var merged = $"/v1/centres/{await server.Gateway.Centre()}";
+        Assert.Empty((await Missing(things)).Select(it => it.Name));
         await server.Subjects("kari");
         await server.BackUp();
 
@@ -33,11 +36,21 @@ public class RestoringWhatWasTakenAway
             await item.Edit(random);
         }
 
+        await posts.SendAndRemove();
+        const string LostCentre = "nytt-senter";
+        await server.Do("PUT", $"/v1/centres/{LostCentre}", new { kind = "local", name = "Nytt senter" });
+        await server.Do("POST", $"{merged}/close", new { successor = LostCentre });
+
         await server.Restore();
 
         taken.SymmetricExceptWith(await Missing(things));
         Assert.True(taken.Count == 0, $"Seed {Trials.Seed}: {string.Join(", ", taken.Select(it => it.Name))}");
         await Task.WhenAll(items.Select(it => it.IsRestored()));
+        await posts.StayAway();
+        Assert.DoesNotContain(LostCentre, await server.Text(merged), StringComparison.Ordinal);
+        var listed = await server.Service<IGrainFactory>().Restores.Repeated(Caller.System, "en", default);
+        Assert.NotEmpty(listed);
+        Assert.All(listed, it => Assert.Matches("^[A-Z]", it.What));
         Assert.Empty(await server.Subjects("kari"));
         Assert.DoesNotMatch("Kari |example|Vaffel", server.Log);
         Assert.Null((await server.Service<JournalVerifier>().Verify(default)).Break);

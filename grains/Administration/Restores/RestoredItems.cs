@@ -1,0 +1,148 @@
+using System.Globalization;
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Restores;
+
+/// <summary>Something that a restore has changed.</summary>
+/// <param name="Title">What people call it.</param>
+/// <param name="Owner">Its organisation.</param>
+/// <param name="Page">Its address within an organisation's desk.</param>
+/// <param name="HasEnded">True if nobody needs its texts any more.</param>
+internal sealed record RestoredItem(string Title, OrganisationId? Owner = null, string? Page = null, bool HasEnded = false);
+
+/// <summary>Looks up names for the ids in <c>erased.log</c>. They are never stored, so an erasure reaches them.</summary>
+internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) : ISingleton
+{
+    /// <summary>Null if the item is gone, or hidden from the caller.</summary>
+    public async Task<RestoredItem?> Find(Caller by, string stream, Phrases say, CancellationToken cancellation)
+    {
+        var id = GrainAccess.IdOfStream(stream);
+        return stream.Split('/')[0] switch
+        {
+            "update" or "recommendations" => await Update(by, id, cancellation),
+            "activity" or "proceedings" or "evaluation" => await Activity(by, id, cancellation),
+            "offering" => await Offering(id, cancellation),
+            "consultation" => await Consultation(by, id, cancellation),
+            "page" => await Page(id, cancellation),
+            "source" => await Source(by, id, cancellation),
+            "webhook" => await Webhook(by, id, cancellation),
+            "key" => await Key(id, cancellation),
+            "person" => await Person(by, id, cancellation),
+            "centre" => new(await NameOf(new(id), cancellation) ?? id, new(id), "senteret"),
+            "member" => new(await NameOf(new(id), cancellation) ?? id, new(id), "organisasjonen"),
+            "network" => new(await NetworkName(id, cancellation), Page: $"nettverk/{id}"),
+            "membership" when id.Split('/') is [var network, var member] => new(await NetworkName(network, cancellation), new(member)),
+            "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new(id), "apningstider"),
+            "help-words" => new(say["Hjelpeord", "Help words"], Page: "hjelpeord"),
+            _ => null,
+        };
+    }
+
+    /// <summary>What a step is about within its item; null if that means nothing to people. Participants are never named.</summary>
+    public async Task<string?> SubjectOf(Removal step, Phrases say, CancellationToken cancellation) => step.Kind switch
+    {
+        "role-removed" or "consent-ended" or "invitation-ended" or "organiser-left" or "partner-removed" or "party-left"
+            or "lead-handed-over" or "signature-withdrawn" or "succeeded-by" => await NameOf(new(step.Parts[0]), cancellation),
+        "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
+        "days-closed" or "day-cancelled" => string.Join(" – ", step.Parts.Distinct().Select(it => Day(it, say))),
+        "delayed" => MailDates.Time(step.TimeAt(0), say),
+        "words-removed" => RestoreWording.Field(step.Subject, say),
+        _ => null,
+    };
+
+    public async Task<string?> NameOf(OrganisationId? organisation, CancellationToken cancellation)
+    {
+        if (organisation is not { } id)
+        {
+            return null;
+        }
+
+        var centre = (await grains.Centre(id).Get(cancellation)).Value;
+        return centre?.Profile.Name ?? (await grains.Member(id).Get(cancellation)).Value?.Profile.Name;
+    }
+
+    private static string Day(string date, Phrases say) =>
+        MailDates.Day(Oslo.InstantAt(DateTime.Parse(date, CultureInfo.InvariantCulture)), say);
+
+    private async Task<string> NetworkName(string id, CancellationToken cancellation) =>
+        (await grains.Network(new(id)).Get(cancellation)).Value?.Profile.Name ?? id;
+
+    private async Task<RestoredItem?> Update(Caller by, string id, CancellationToken cancellation)
+    {
+        if ((await grains.Update(new(id)).Get(by, cancellation)).Value is not { } update)
+        {
+            return null;
+        }
+
+        var title = update.Content.Texts.Select(it => it.Title).FirstOrDefault(it => it.Length > 0) ?? ErasedTexts.Untitled;
+        return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn);
+    }
+
+    private async Task<RestoredItem?> Activity(Caller by, string id, CancellationToken cancellation)
+    {
+        var activity = (await grains.Activity(new(id)).Get(by, cancellation)).Value;
+        return activity is null ? null : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}");
+    }
+
+    private async Task<RestoredItem?> Offering(string id, CancellationToken cancellation)
+    {
+        var offering = (await grains.Offering(new(id)).Get(Caller.System, cancellation)).Value;
+        return offering is { Facts.Texts: [var text, ..] }
+            ? new(text.Title, offering.Owner, $"tilbud/{id}", HasEnded: offering.State == OfferingState.Ended)
+            : null;
+    }
+
+    private async Task<RestoredItem?> Consultation(Caller by, string id, CancellationToken cancellation)
+    {
+        var consultation = (await grains.Consultation(new(id)).Get(by, cancellation)).Value;
+        return consultation is null ? null : new(consultation.Profile.Title);
+    }
+
+    private async Task<RestoredItem?> Page(string id, CancellationToken cancellation)
+    {
+        var page = (await grains.Page(new(id)).Get(cancellation)).Value;
+        return page is { Texts: [var text, ..] } ? new(text.Title, page.Centre, $"sider/{id}") : null;
+    }
+
+    private async Task<RestoredItem?> Source(Caller by, string id, CancellationToken cancellation)
+    {
+        var source = (await grains.Source(new(id)).Get(by, cancellation)).Value;
+        return source is null ? null : new(source.Label, source.Centre, "kilder");
+    }
+
+    /// <summary>Named by its host, because the rest of the address can be a secret.</summary>
+    private async Task<RestoredItem?> Webhook(Caller by, string id, CancellationToken cancellation)
+    {
+        var webhook = (await grains.Webhook(new(id)).Get(by, cancellation)).Value;
+        return webhook is null ? null : new(new Uri(webhook.Address).Host, webhook.Organisation);
+    }
+
+    private async Task<RestoredItem?> Person(Caller by, string id, CancellationToken cancellation)
+    {
+        var person = (await grains.Person(new(id)).Get(by, cancellation)).Value;
+        return person?.Details?.Name is { } name ? new(name) : null;
+    }
+
+    private async Task<RestoredItem?> Key(string id, CancellationToken cancellation)
+    {
+        var label = await KeyLabels.Of(readModel, new(id), cancellation);
+        var holders = await readModel.Query(
+            $"""
+            SELECT k.organisation AS organisation, p.name AS name FROM key_row k LEFT JOIN person p ON p.id = k.person
+            WHERE k.id = {id}
+            """,
+            row => (row.TextOrNull("organisation"), row.TextOrNull("name")), cancellation);
+        var (organisation, person) = holders.FirstOrDefault();
+        var title = person is null ? label : $"{person}: {label}";
+        return new(title.Length > 0 ? title : id, organisation is null ? null : new(organisation));
+    }
+}

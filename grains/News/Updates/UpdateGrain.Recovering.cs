@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Journals;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Sources;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Keeps a post away that came and was removed after a restored backup, when its website sends it again.</summary>
+internal sealed partial class UpdateGrain
+{
+    /// <summary>Records a withdrawn update without the post's words in its place, which imports and mirrors leave alone.</summary>
+    private async Task KeepRemoved(
+        OrganisationId owner, ImmutableArray<UpdateText> sent, SourceId? source, string? externalId, CancellationToken cancellation)
+    {
+        var hashes = sent.Hashes().Select(it => it.Hash);
+        if (Exists || !await lost.IsRemoved(Journal.Stream, UpdateRemovals.Endings, hashes, cancellation))
+        {
+            return;
+        }
+
+        var (said, texts) = UpdateTexts.Of(new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: []));
+        var identity = externalId is null ? null : WrittenText.Salted(externalId);
+        var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
+        if (facts.NotCentres.Contains(owner))
+        {
+            return;
+        }
+
+        UpdateDrafted drafted = new(owner, said, FirstPublished: null, Clock.Now())
+        {
+            Imported = source is { } id ? new(id, LinkHash: null, said.Texts[0]) : null,
+            OfMember = facts.IsOfMember ? true : null,
+        };
+        UpdateWithdrawn withdrawn = new(RemovalContext.Reason.Hash, Clock.Now());
+        ImmutableArray<UpdateEvent> events = [drafted, .. Update.Identify(identity?.Hash).Events, withdrawn];
+        texts = texts.Add(RemovalContext.Reason);
+
+        Command command = new(Caller.System, $"{Id}:keep-removed", Fingerprint: "");
+        var extras = AppendExtras.Silent with { Texts = identity is null ? texts : texts.Add(identity) };
+        var outcome = await Record(command, it => it.State == UpdateState.Unknown ? events : [], extras, cancellation);
+        if (!outcome.Succeeded)
+        {
+            // Another call is recording the same, and the post must not be published meanwhile.
+            throw StorageException.Contended();
+        }
+    }
+}

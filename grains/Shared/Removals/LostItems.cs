@@ -1,0 +1,41 @@
+using NetworkBackend.Ids;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Shared.Removals;
+
+/// <summary>
+/// What <c>erased.log</c> says of items that the restored backup lacks. Sources and programs send such items again, under
+/// the same ids.
+/// </summary>
+internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISingleton
+{
+    /// <summary>True if an upload with an external id was erased.</summary>
+    public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation)
+    {
+        if (restore.Lost is null || !DerivedId.Matches(id))
+        {
+            return false;
+        }
+
+        var found = await readModel.Query(
+            $"SELECT id FROM erasure WHERE kind IN ('picture', 'file') AND owner = '' AND id = {id} AND unlogged <> number",
+            row => row.Text("id"), cancellation);
+        return !found.IsEmpty;
+    }
+
+    /// <summary>True if one of these steps is in force for an item, or one of these texts was erased from it.</summary>
+    public async Task<bool> IsRemoved(
+        string stream, IEnumerable<string> steps, IEnumerable<string> hashes, CancellationToken cancellation)
+    {
+        if (restore.Lost is null)
+        {
+            return false;
+        }
+
+        var taken = await readModel.Query(
+            $"SELECT step FROM removal WHERE stream = {stream} AND NOT reversed", row => row.Text("step"), cancellation);
+        var erased = await readModel.Query(
+            $"SELECT id FROM erasure WHERE kind = 'text' AND owner = {stream}", row => row.Text("id"), cancellation);
+        return taken.Intersect(steps).Any() || erased.Intersect(hashes).Any();
+    }
+}

@@ -1,0 +1,42 @@
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class EndingWhatNobodyNeeds
+{
+    [Theory, OnDatabases]
+    public async Task takes_unused_pictures_and_roles_at_closed_centres_after_a_year(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.Centre();
+        var closed = await server.Gateway.Centre();
+        var unused = await server.Picture(owner);
+        var picture = await server.Picture(owner);
+        var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
+        await server.Make("/v1/updates", new { owner, picture, texts = RestartedServer.InBokmal("Tur", "Et utkast.") });
+        await server.Do("PUT", $"/v1/centres/{owner}/staff/{person}", new { role = "leader" });
+        await server.Do("PUT", $"/v1/centres/{closed}/staff/{person}", new { role = "leader" });
+        await server.Do("POST", $"/v1/centres/{closed}/close", new { });
+
+        Assert.Equal([owner, closed, unused, picture], await LeftAfter(days: 364));
+        Assert.Equal([owner, picture], await LeftAfter(days: 2));
+        await server.Service<ErasureLog>().Write(default);
+        Assert.DoesNotMatch($"{unused}|{person}", server.Log);
+
+        async Task<IEnumerable<string>> LeftAfter(int days)
+        {
+            server.Clock.Jump(TimeSpan.FromDays(days));
+            await server.Service<ClockWatch>().Confirm(server.Clock.GetUtcNow(), default);
+            await server.Service<FormerColleagues>().Erase(default);
+            await server.Service<ForgottenTexts>().Delete(default);
+            var left = await server.Service<IReadModel>().Query(
+                $"SELECT organisation AS id FROM authority_row UNION SELECT id FROM picture UNION SELECT picture FROM picture_file",
+                row => row.Text("id"), default);
+            return new[] { owner, closed, unused, picture }.Intersect(left);
+        }
+    }
+}

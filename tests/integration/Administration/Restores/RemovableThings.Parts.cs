@@ -1,0 +1,75 @@
+using static NetworkBackend.Tests.Restores.RestartedServer;
+
+namespace NetworkBackend.Tests.Restores;
+
+/// <summary>Parts that are taken away while their item stays.</summary>
+internal sealed partial class RemovableThings
+{
+    private async Task<Removable[]> Pictures()
+    {
+        var logo = await server.Picture(owner);
+        var erased = await server.Picture(owner);
+        var kept = await server.Picture(owner);
+        var gallery = await Publish(new { id = erased, caption = "Kari ler" }, new { id = kept, caption = "Bålet" });
+        var captioned = await Publish(new { id = kept, caption = "Kari ler" });
+        await server.Do("PATCH", $"/v1/centres/{owner}", new { logo });
+        return
+        [
+            new("logo", Works(key: null, $"/pictures/{logo}-480.jpg"), Sends("DELETE", $"/v1/pictures/{logo}")),
+            new("photograph", async () => await Has(gallery, erased)() || await Has(gallery, "Kari ler")(), Sends("DELETE", $"/v1/pictures/{erased}")),
+            new("caption", Has(captioned, "Kari ler"),
+                Sends("PATCH", captioned, new { pictures = new[] { new { id = kept, caption = "Tur" } }, eraseEarlier = true })),
+            new("byline", Has(gallery, "Kari skrev"), Sends("PATCH", gallery, new { byline = "", eraseEarlier = true })),
+        ];
+
+        Task<string> Publish(params object[] pictures) =>
+            server.Make("/v1/updates", new { owner, texts = story, pictures, byline = "Kari skrev", publish = true });
+    }
+
+    private async Task<Removable[]> Plans()
+    {
+        var delayed = await server.Make("/v1/updates", new { owner, texts = story, publishAt = "2099-12-01T09:00" });
+        var programme = Enumerable.Range(20, 3).Select(it => new { title = "Kveld", starts = $"{Day(it)}T18:00", ends = $"{Day(it)}T20:00" });
+        var course = await server.Make("/v1/activities", new
+        {
+            owner, kind = "seminar", title = "Kurs", format = "physical", place = "Hamar", programme,
+            starts = $"{Day(20)}T18:00", ends = $"{Day(22)}T20:00", pools = new { physical = new { capacity = 5 } },
+        });
+        await server.Do("POST", $"{course}/confirm");
+        await server.Do("POST", $"{course}/open");
+        await server.Enter(course, "kari");
+        return
+        [
+            new("time of publication", Has(delayed, "2099-12-01"), Schedule("2099-12-09"), Schedule("2099-12-01")),
+            new("day of a course", Shows(course, Day(21)),
+                Sends("POST", $"{course}/shape", new { to = "physical", reason = "Kari er syk", days = new[] { new { day = Day(21) } } })),
+        ];
+
+        Func<Task> Schedule(string day) => Sends("PUT", $"{delayed}/schedule", new { publishAt = $"{day}T09:00" });
+    }
+
+    private async Task<Removable[]> Successors()
+    {
+        var centre = $"/v1/centres/{await server.Gateway.Centre()}";
+        var created = await server.Do("POST", "/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
+        var webhook = $"/v1/webhooks/{created.Text("id")}";
+        var newest = created.Text("secret");
+        return
+        [
+            new("centre without a successor", async () => !await Has(centre, $"\"{other}\"")(),
+                Sends("POST", $"{centre}/close", new { successor = other }), Sends("POST", $"{centre}/reopen")),
+            new("webhook's secret", SignsWithFirst, Rotate),
+        ];
+
+        async Task Rotate() => newest = (await server.Do("POST", $"{webhook}/rotate", new { overlapHours = 0 })).Text("secret");
+
+        async Task<bool> SignsWithFirst()
+        {
+            var earlier = receiver.Told.Count;
+            await server.Do("POST", $"{webhook}/test");
+            var deliveries = receiver.Told.Skip(earlier).ToArray();
+            Assert.Contains(deliveries, it => it.SignedWith(newest) > 0);
+            return deliveries.Any(it => it.SignedWith(created.Text("secret")) > 0);
+        }
+    }
+}
