@@ -58,11 +58,11 @@ run_usual() {
   build_all
   finish_installing
 
-  # Integration tests often wait, and the others use that time. More of them at once would only make each one slower.
+  # Integration tests often wait, so three run on each core. The other projects use the time that is left.
   local threads=$((($(nproc) + 1) / 2))
   start_tests unit unit 'Size!=long' "xUnit.MaxParallelThreads=$threads"
   start_tests system system 'Size=smoke&Size!=long' "xUnit.MaxParallelThreads=$threads"
-  start_tests integration integration "$integration_of_usual"
+  start_tests integration integration "$integration_of_usual" "xUnit.MaxParallelThreads=$(($(nproc) * 3))"
   finish_tests
   skip "the other system tests and the other cases on PostgreSQL, which --rest runs, and the long tests, which --long runs"
 }
