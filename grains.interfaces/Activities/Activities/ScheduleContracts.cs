@@ -72,5 +72,8 @@ public sealed partial record HeldDay(DateTimeOffset Starts, ActivityFormat Forma
 public sealed partial record DroppedDate(DateOnly Day, DateTimeOffset Starts, DateTimeOffset Ends, int Number = 0);
 
 /// <summary>What a course's current plan no longer says.</summary>
+/// <param name="Held">The days that were held before it changed.</param>
+/// <param name="Dropped">The coming days that have left it.</param>
+/// <param name="DroppedFirstDay">Its first day, if that was dropped. It keeps the activity's own id, so that the others keep theirs.</param>
 [GenerateSerializer, Immutable, Alias("course-history")]
-public sealed partial record CourseHistory(ImmutableArray<HeldDay> Held, ImmutableArray<DroppedDate> Dropped);
+public sealed partial record CourseHistory(ImmutableArray<HeldDay> Held, ImmutableArray<DroppedDate> Dropped, DateOnly? DroppedFirstDay = null);

@@ -53,14 +53,21 @@ internal sealed partial record Activity
         var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
         var held = HeldDays(at).Where(it => it.Ends <= at).Select(it => new HeldDay(it.Starts, Format, profile.Place, profile.Location));
 
+        var droppedFirstDay = History?.DroppedFirstDay;
+        if (days.Count > 0 && days.Count < Meetings.Length && Meetings.Skip(1).Any(it => it.Day == days.Min()))
+        {
+            droppedFirstDay ??= Meetings[0].Day;
+        }
+
         // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
-        var next = Meetings.Where(it => it.Ends > at).Take(1).Except(Meetings.Take(1));
+        var next = Meetings.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? Meetings.Take(1) : []);
         var announced = days.Count < Meetings.Length ? Meetings : next;
         var dropped = announced.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
         CourseHistory history = new(
             [.. (History?.Held ?? []).UnionBy(held, it => it.Starts)],
-            [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day)).OrderBy(it => it.Starts)]);
-        return history.Held.IsEmpty && history.Dropped.IsEmpty ? null : history;
+            [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day)).OrderBy(it => it.Starts)],
+            droppedFirstDay);
+        return history is { Held: [], Dropped: [], DroppedFirstDay: null } ? null : history;
     }
 
     /// <summary>The times and the programme after a change.</summary>

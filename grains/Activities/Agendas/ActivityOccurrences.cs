@@ -97,9 +97,8 @@ internal static class ActivityOccurrences
         return (TimePrecision.Exact, PlannedDays.Meetings(new(starts, ends, Period: null), activity.Programme));
     }
 
-    /// <summary>The first one has the id of the activity, and later ones their date too.</summary>
     public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) =>
-        activity.Days.Select((day, number) => Of(activity, number == 0 ? activity.View.Id.Value : IdOf(activity, day.Day), day, now));
+        activity.Days.Select(day => Of(activity, IdOf(activity, day.Day), day, now));
 
     /// <summary>The days that have left its programme, as cancelled.</summary>
     public static IEnumerable<Occurrence> Dropped(PlacedActivity activity, DateTimeOffset now) =>
@@ -111,8 +110,13 @@ internal static class ActivityOccurrences
     public static Occurrence Whole(PlacedActivity activity, DateTimeOffset now) =>
         Of(activity, activity.View.Id.Value, new(activity.Days[0].Day, activity.Starts, activity.Ends), now);
 
-    private static string IdOf(PlacedActivity activity, DateOnly day) =>
-        string.Create(CultureInfo.InvariantCulture, $"{activity.View.Id.Value}-{day:yyyyMMdd}");
+    /// <summary>The first day has the id of the activity, and later ones their date too.</summary>
+    private static string IdOf(PlacedActivity activity, DateOnly day)
+    {
+        var id = activity.View.Id.Value;
+        var first = activity.View.History?.DroppedFirstDay ?? activity.Days[0].Day;
+        return day == first ? id : string.Create(CultureInfo.InvariantCulture, $"{id}-{day:yyyyMMdd}");
+    }
 
     private static Occurrence Of(PlacedActivity activity, string id, ActivityDay day, DateTimeOffset now)
     {

@@ -76,12 +76,15 @@ public class RunningACourse
         Assert.Equal("shape.needs_date", Word(course.Reshape(same with { Ends = new(Ends, null) }, Starts.AddDays(8))));
 
     [Theory, InlineData(0), InlineData(7), InlineData(21)]
-    public void keeps_any_dropped_day_as_cancelled(int day)
+    public void keeps_any_dropped_day_as_cancelled_and_all_ids(int day)
     {
         var changed = Propose(plan).Reshaped(same with { Days = [Move(day, null)] }, Noon);
 
         var dropped = Assert.Single(ActivityOccurrences.Dropped(Placed(changed), Noon));
         Assert.Equal((first.AddDays(day), true), (dropped.Day, dropped.IsCancelled));
+        Assert.Equal(
+            ActivityOccurrences.Of(Placed(Propose(plan)), Noon).Select(it => (it.Day, it.Id)),
+            ActivityOccurrences.Of(Placed(changed), Noon).Append(dropped).Select(it => (it.Day, it.Id)).Order());
     }
 
     [Theory]
