@@ -91,8 +91,14 @@ public class WalkingAllRoutes(RunningGateway gateway)
                 (get, head) = (await gateway.Operator.Get(path), await gateway.Operator.Send("HEAD", path, null));
             }
 
-            Assert.Equal((get.Status, get.Tag, get.Header("Content-Type")), (head.Status, head.Tag, head.Header("Content-Type")));
+            Assert.Equal((get.Status, get.Header("Content-Type")), (head.Status, head.Header("Content-Type")));
             Assert.Empty(head.Body);
+
+            // The status has measurements, such as the free disk space, which differ for each request.
+            if (path != "/v1/status")
+            {
+                Assert.Equal(get.Tag, head.Tag);
+            }
         });
 
     [Fact]
@@ -181,6 +187,8 @@ public class WalkingAllRoutes(RunningGateway gateway)
         .Replace("{owner}/{externalId}", "nobody/17", StringComparison.Ordinal)
         .Replace("{owner}", "nobody", StringComparison.Ordinal)
         .Replace("{activity}", "act-aaaaaaaaaaaa", StringComparison.Ordinal)
+        .Replace("{offering}", "off-aaaaaaaaaaaa", StringComparison.Ordinal)
+        .Replace("{consultation}", "con-aaaaaaaaaaaa", StringComparison.Ordinal)
         .Replace("{archive}", "1-0", StringComparison.Ordinal)
         .Replace("{type}", "update", StringComparison.Ordinal)
         .Replace("{format}", "rss", StringComparison.Ordinal)

@@ -17,9 +17,14 @@ public class RestoringAMirroredUpdate
         var backup = wasDeleted ? published.With(new UpdateWithdrawn("first", noon, AtSource: true)) : published;
         UpdateWithdrawn lost = new("second", noon, isAtSource);
         UpdateRemovals removals = new();
-        var step = removals.In(new(backup, [lost], backup.With(lost), backup.SystemEditor, default)).Single(it => !it.IsReversed);
+        var steps = removals.In(new(backup, [lost], backup.With(lost), backup.SystemEditor, default)).Where(it => !it.IsReversed);
 
-        var restored = backup.With(removals.Repeat(backup, step, new RemovalContext("update/u:upd-aaaaaaaa", noon)).Events);
+        var restored = backup;
+        foreach (var step in steps)
+        {
+            var events = removals.Repeat(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon)).Events;
+            restored = events.IsDefaultOrEmpty ? restored : restored.With(events);
+        }
 
         Assert.Equal((UpdateState.Withdrawn, !isAtSource), (restored.State, restored.IsLocked));
     }
