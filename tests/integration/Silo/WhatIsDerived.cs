@@ -2,6 +2,7 @@ using System.Text.Json;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
+using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
@@ -72,6 +73,7 @@ public sealed class WhatIsDerived
         Assert.True(
             (await silo.Grains.Page(new("om")).Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)).Succeeded);
         await MirrorAndRenameARegion(silo.Grains);
+        await RemoveAnOfferingFromANetwork(silo.Grains);
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
         var before = await Rows(silo);
 
@@ -126,6 +128,18 @@ public sealed class WhatIsDerived
         {
             Assert.True((await grains.Centre(draft.Owner).Put(new(Caller.System, region, ""), profile with { Region = region }, default)).Succeeded);
         }
+    }
+
+    private static async Task RemoveAnOfferingFromANetwork(IGrainFactory grains)
+    {
+        NetworkId network = new("knutepunkt");
+        var facts = (await grains.OfferingQueries.List(Caller.Public, centre: null, after: null, limit: 1, default))[0].Facts;
+        var offering = grains.Offering(new("off-removed00000"));
+        var created = await offering.Create(new(Caller.System, "offering", ""), new("kbt"), facts with { ShownIn = [network] }, true, default);
+        Assert.Null(created.Refusal);
+
+        var removed = await offering.RemoveNetwork(new(Caller.System, "removal", ""), new(network, "Feil region."), default);
+        Assert.Null(removed.Refusal);
     }
 
     /// <summary>Every row of every table of the read model, as text in a fixed order.</summary>

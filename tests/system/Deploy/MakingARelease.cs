@@ -117,7 +117,7 @@ public sealed class MakingARelease
               --list-sdks) [ -e network-backend-0.2.0.tar.gz ] || echo 10.0.100 ;;
               msbuild) echo 0.2.0 ;;
               publish) mkdir "$4" && touch "$4/NetworkBackend.Api.deps.json" ;;
-              pack) mkdir "$5" && touch "$5/network-backend.0.2.0.nupkg" ;;
+              pack) mkdir "$6" && touch "$6/network-backend.0.2.0.nupkg" ;;
               *) echo "$@" ;;
             esac
             """);
