@@ -33,7 +33,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
         await context.ClearCookiesAsync();
         await SignInAsOperator(page, empty);
-        Assert.Equal("", string.Join('\n', barriers));
+        Assert.True(barriers.Count == 0, string.Join('\n', barriers));
     }
 
     private async Task SignInAsOperator(IPage page, RunningGateway gateway)
