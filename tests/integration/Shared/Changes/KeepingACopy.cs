@@ -92,6 +92,9 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
                     Assert.True(killer is null || deaths > 0);
                     return disk;
                 }
+
+                // A program pauses when there is nothing new. Four that do not would use up their address's rate limit.
+                await Task.Delay(200);
             }
             catch (Killed)
             {
