@@ -14,11 +14,14 @@ namespace NetworkBackend.Agendas;
 /// <param name="Profile">The centre's new profile.</param>
 /// <param name="Added">Days to add to those that differ.</param>
 /// <param name="Overlap">What becomes of other exceptions on these days.</param>
-/// <param name="GoesOn">A day on which the offering goes on although its house is closed.</param>
+/// <param name="ClosedDays">Days of the offering on which its house is closed.</param>
+/// <param name="GoesOn">True if the offering goes on all the same on these days.</param>
+/// <param name="IsResumed">True if the offering becomes public with these times.</param>
 [GenerateSerializer, Immutable, Alias("planned-change")]
 public sealed partial record PlannedChange(
     OrganisationId Centre, OfferingId? Offering = null, WeeklyTimes? Times = null, CentreProfile? Profile = null,
-    WeeklyException? Added = null, Overlap Overlap = Overlap.Ask, DateOnly? GoesOn = null);
+    WeeklyException? Added = null, Overlap Overlap = Overlap.Ask, ImmutableArray<DateOnly>? ClosedDays = null,
+    bool GoesOn = false, bool IsResumed = false);
 
 /// <summary>An activity whose participants would be told of a change.</summary>
 /// <param name="Activity">The activity; null if it is unlisted, and the caller does not organise it.</param>

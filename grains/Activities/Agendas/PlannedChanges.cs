@@ -18,7 +18,7 @@ internal static class PlannedChanges
         var changed = planned switch
         {
             { Added: { } added } => times.Add(added, planned.Overlap, today).Value,
-            { GoesOn: { } day } => times.GoingOn(day, goesOn: true),
+            { ClosedDays: { } days } => days.Aggregate(times, (all, day) => all.GoingOn(day, planned.GoesOn)),
             _ => times,
         };
         if (changed is null || changed.Error() is not null)
@@ -38,6 +38,11 @@ internal static class PlannedChanges
     /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>
     private static WatchedFacts? Current(PlannedChange planned, AgendaSources sources)
     {
+        if (planned.IsResumed)
+        {
+            return new(planned.Centre, WeeklyTimes.None);
+        }
+
         if (planned.Offering is { } id)
         {
             var offering = sources.OfferingsOf[planned.Centre].FirstOrDefault(it => it.View.Id == id);

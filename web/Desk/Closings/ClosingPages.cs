@@ -2,9 +2,11 @@ using System.Collections.Immutable;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
@@ -64,7 +66,18 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             return DeskResponse.To(here);
         }
 
-        var done = await grains.Offering(id).GoOn(request.Command(), days, answer == "likevel", cancellation);
+        if (request.Has(PersonalDataQuestion.Correct))
+        {
+            return DeskResponse.To(here);
+        }
+
+        PlannedChange planned = new(request.Organisation, id, ClosedDays: days, GoesOn: answer == "likevel");
+        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        {
+            return question;
+        }
+
+        var done = await grains.Offering(id).GoOn(request.Command(), days, planned.GoesOn, cancellation);
         return done.Succeeded ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
             : await renderer.Desk<ClosingPage>(request.At.With(done.Refusal), closing);
     }

@@ -115,7 +115,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         };
         PlannedChange planned = answer switch
         {
-            "likevel" => new(saved.Owner, saved.Id, GoesOn: day),
+            "likevel" => new(saved.Owner, saved.Id, ClosedDays: [day], GoesOn: true),
             "angre" when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
             _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
         };
@@ -182,7 +182,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         }
 
         // Activities follow the dates only of a published offering.
-        PlannedChange planned = new(saved.Owner, saved.Id, to == OfferingState.Published ? null : WeeklyTimes.None);
+        var times = to == OfferingState.Published ? saved.Facts.Times : WeeklyTimes.None;
+        var isResumed = to == OfferingState.Published && saved.State != to && saved.Facts.MembersOf is null or [];
+        PlannedChange planned = new(saved.Owner, saved.Id, times, IsResumed: isResumed);
         if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
         {
             return question;

@@ -84,9 +84,37 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     private async Task<DeskResponse> ChooseContact(DeskRequest it, CancellationToken cancellation)
     {
         ContactChange right = new(it.LineOrNull("riktig-telefon", 40), it.LineOrNull("riktig-adresse", 300));
+        if (it.Has(PersonalDataQuestion.Correct))
+        {
+            return DeskResponse.To($"{it.At.Home}/{Path}");
+        }
+
+        if (right.Address is { } address && await AskAboutAddress(it, address, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var done = await grains.Hours(it.Organisation).SettleContact(it.Command(), right, cancellation);
         return done.Succeeded ? DeskResponse.To($"{it.At.Home}/{(it.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}", "lagret")
             : await Show(it, done.Refusal, cancellation);
+    }
+
+    /// <summary>The page that shows whom another address touches; null if it touches nobody, or was confirmed there.</summary>
+    private async Task<DeskResponse?> AskAboutAddress(DeskRequest request, string address, CancellationToken cancellation)
+    {
+        if (request.At.Site.Centres.FirstOrDefault(it => it.Id == request.Organisation) is not { } centre)
+        {
+            return null;
+        }
+
+        var contact = CentreContact.None with { Address = address };
+        PlannedChange planned = new(centre.Id, Profile: centre.Profile with { Contact = contact });
+        if (request.Has(ChangeQuestion.Answer))
+        {
+            await grains.HouseWatch.MarkCorrection(request.By, planned, ChangeQuestion.IsCorrection(request), cancellation);
+        }
+
+        return await ChangeQuestion.Ask(renderer, request, planned, cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>

@@ -54,6 +54,57 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         Assert.Contains("Senteret er stengt", await gateway.Behind(link), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task asks_before_an_offering_goes_on_in_a_closed_house_pauses_or_resumes()
+    {
+        var centre = await House();
+        var offering = await Offering(centre);
+        var link = await SignUp(centre, centre, offering: offering);
+        using var staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/apningstider");
+        await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
+        await staff.Press(Tell);
+
+        foreach (var (button, isClosed) in new[] { ("Det går likevel", false), ("Ta en pause", true), ("Publiser igjen", false) })
+        {
+            await staff.Press(button);
+            Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
+
+            await staff.Press(Tell);
+            Assert.Equal(isClosed, (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal));
+            await staff.Open($"/desk/{centre}/tilbud/{offering}");
+        }
+    }
+
+    [Fact]
+    public async Task asks_before_choosing_another_of_two_addresses()
+    {
+        var centre = await House();
+        var link = await SignUp(centre, centre);
+        using var staff = await Visitor.For(gateway, centre);
+
+        // Only data of earlier releases has two addresses, so this page has no such form.
+        Dictionary<string, string> choice = new() { ["riktig-adresse"] = "Nyveien 5, 2317 Hamar", ["nr"] = Guid.NewGuid().ToString("N") };
+        await staff.Send(new(HttpMethod.Post, $"/desk/{centre}/apningstider/kontakt") { Content = new FormUrlEncodedContent(choice) });
+        Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
+
+        await staff.Press(Tell);
+        Assert.Contains("Nyveien 5", await gateway.Behind(link), StringComparison.Ordinal);
+    }
+
+    /// <summary>It meets twice on Tuesdays, and the course gives seats to the first time.</summary>
+    private async Task<string> Offering(string owner)
+    {
+        string[] days = ["tue"];
+        var created = await gateway.Operator.Post("/v1/offerings", new
+        {
+            owner, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true,
+            texts = new[] { new { language = "nb", title = "Maling", body = "Velkommen." } },
+            times = new[] { new { days, starts = "12:00", ends = "14:00" }, new { days, starts = "17:00", ends = "19:00" } },
+        });
+        return created.IsStatus(201).Text("id");
+    }
+
     private async Task<string> House()
     {
         var centre = await gateway.Centre();
@@ -63,11 +114,11 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         return centre;
     }
 
-    private async Task<string> SignUp(string owner, string centre, bool listed = true)
+    private async Task<string> SignUp(string owner, string centre, bool listed = true, string? offering = null)
     {
         var created = await gateway.Operator.Post("/v1/activities", new
         {
-            owner, listed, kind = "course", title = "Malekurs", format = "physical", location = new { kind = "house", centre },
+            owner, listed, offering, kind = "course", title = "Malekurs", format = "physical", location = new { kind = "house", centre },
             starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
         });
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
