@@ -36,7 +36,8 @@ public sealed partial record RedactionRequest(int Revision, ImmutableArray<strin
 /// <param name="Redacted">The languages whose text was redacted.</param>
 [GenerateSerializer, Immutable, Alias("revision-summary")]
 public sealed partial record RevisionSummary(
-    int Number, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, ImmutableArray<EntryText> Texts, ImmutableArray<string> Redacted);
+    int Number, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation,
+    ImmutableArray<EntryText> Texts, ImmutableArray<string> Redacted);
 
 /// <summary>A revision of an update.</summary>
 /// <param name="Number">Counts from 1.</param>

@@ -31,7 +31,8 @@ public enum UpdateChangeKind
 /// <param name="Publish">True to publish it in the same transaction; <see cref="PublishAt"/> is null then.</param>
 [GenerateSerializer, Immutable, Alias("update-draft")]
 public sealed partial record UpdateDraft(
-    OrganisationId Owner, UpdateContent Content, ImmutableArray<OrganisationId> Invite, DateTimeOffset? FirstPublished = null, Moment? PublishAt = null,
+    OrganisationId Owner, UpdateContent Content, ImmutableArray<OrganisationId> Invite,
+    DateTimeOffset? FirstPublished = null, Moment? PublishAt = null,
     PartSource? Source = null, bool Publish = false)
 {
     /// <summary>New alternative texts of its pictures, saved in the same transaction.</summary>

@@ -13,7 +13,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Offerings;
 
 [GrainType("offering")]
-internal sealed partial class OfferingGrain(IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
+internal sealed partial class OfferingGrain(
+    IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
     : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
     protected override DateTimeOffset? NextDue => Journal.Durable.State.Facts?.Times.ForgetsAt;

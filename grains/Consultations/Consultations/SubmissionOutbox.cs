@@ -26,11 +26,14 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
     public Task DispatchSoon(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchSoon(journal, (_, message) => Deliver(id, journal.Durable.State, message), e => DeliveryFailed(e, id), cancellation);
+        _dispatcher.DispatchSoon(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchAll(journal, (_, message) => Deliver(id, journal.Durable.State, message), e => DeliveryFailed(e, id), cancellation);
+        _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+
+    private Func<long, string, Task> DeliveryFor(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal) =>
+        (_, message) => Deliver(id, journal.Durable.State, message);
 
     private async Task Deliver(ConsultationId id, Consultation of, string message)
     {
