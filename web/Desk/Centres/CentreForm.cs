@@ -85,8 +85,6 @@ internal sealed class CentreForm : Form
             refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
-        // The next page then shows the new address on activities, and whom to ring about it.
-        await request.At.Grains.HouseWatch.CatchUp(cancellation);
         return refusal is null ? DeskResponse.To(request.Path, "lagret") : refusal;
     }
 
