@@ -40,13 +40,13 @@ internal static class PostgresInspection
                 Check(name, setting);
             }
 
-            await DemandRightToCreate(connection, cancellation);
             var isBehindPooler = await SessionOf(connection, cancellation) != connection.ProcessID;
             if (isBehindPooler)
             {
                 await DemandOwnSession(pool, connection, cancellation);
             }
 
+            await DemandRightToCreate(connection, cancellation);
             return await ReadLimits(connection, isBehindPooler, cancellation);
         }
         catch (Exception error) when (error is NpgsqlException or TimeoutException or System.Net.Sockets.SocketException)
