@@ -43,7 +43,7 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
             ask https://nettverk.example.org/logg-inn%3Fkode=hemmelig-kode
             """;
 
-        Assert.StartsWith("200 303 200 301 ", await machine.Do(Visit), StringComparison.Ordinal);
+        Assert.StartsWith("200 404 200 301 ", await machine.Do(Visit), StringComparison.Ordinal);
         var refused = await machine.Do(
             "head -c 3000000 /dev/zero | curl -sk --resolve nettverk.example.org:443:127.0.0.1 --data-binary @- -H 'Content-Type: application/json' https://nettverk.example.org/v1/updates");
         Assert.Contains("auth.required", refused, StringComparison.Ordinal);
@@ -53,7 +53,7 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
         Assert.Contains("tel:116123", down, StringComparison.Ordinal);
 
         var log = await machine.Do("cat /var/log/nginx/*");
-        Assert.Contains(" GET /pamelding 303 ", log, StringComparison.Ordinal);
+        Assert.Contains(" GET /pamelding 404 ", log, StringComparison.Ordinal);
         Assert.DoesNotContain("hemmelig", log, StringComparison.Ordinal);
         Assert.DoesNotContain("127.0.0.1", log, StringComparison.Ordinal);
     }

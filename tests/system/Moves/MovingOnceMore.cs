@@ -103,8 +103,7 @@ public class MovingOnceMore
         {
             var connection = new NpgsqlConnectionStringBuilder(there.Connection) { Username = stranger, Password = "stranger" }.ToString();
 
-            await Refuses(home, "Tables cannot be created in the PostgreSQL database, so the migration was not begun", "--database", connection, "--move-to",
-                there.Folder + "-moved");
+            await Refuses(home, $"run GRANT ALL ON SCHEMA public TO {stranger}", "--database", connection, "--move-to", there.Folder + "-moved");
 
             await Starts(home);
         }

@@ -58,7 +58,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         await proxy.Start();
         var drivers = Drivers(proxy.Address, await sandbox.EditorKey());
         var takeBack = await PublishWhatIsTakenBack(sandbox);
-        var removeFromNetwork = await PublishAsAMember(sandbox.Operator);
+        var removeFromNetwork = await PublishAsAMember(sandbox);
         var (random, each) = (new Random(Trials.Seed), kills == 0 ? 4 : 12);
         List<string> titles = [];
         for (var round = 0; round < Math.Max(kills, 1); round++)
@@ -105,9 +105,10 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     }
 
     /// <summary>Returns the second half, in which the network removes these items and the member publishes another.</summary>
-    private static async Task<Func<Task>> PublishAsAMember(Client staff)
+    private static async Task<Func<Task>> PublishAsAMember(Sandbox sandbox)
     {
         const string Network = "/v1/networks/fjorden";
+        var staff = sandbox.Operator;
         (await staff.Put(Network, new { kind = "regional", name = "Fjorden", membersPublish = true }, ("If-None-Match", "*"))).IsStatus(201);
         (await staff.Put($"{Network}/members:sync", new { members = new[] { new { member = "klepp", role = "member" } } })).IsStatus(200);
         var texts = new[] { new { language = "nb", title = "Veileder", body = "Tekst." } };
@@ -121,6 +122,7 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         (await staff.Post($"/v1/activities/{activity}/confirm", null, anyVersion)).IsStatus(200);
         return async () =>
         {
+            staff = sandbox.Operator; // A restarted server has another address.
             (await staff.Post($"{Network}/activities/{activity}/remove", new { reason = "Reklame" })).IsStatus(204);
             (await staff.Post($"{Network}/updates/{update}/remove", new { reason = "Reklame" })).IsStatus(204);
             (await staff.Post("/v1/updates", guide)).IsStatus(201);
