@@ -23,13 +23,21 @@ internal static class MarkdownBlocks
                 yield return line;
             }
 
-            // An empty list item cannot interrupt a paragraph (CommonMark 5.2).
-            if (i < blocks.Length - 1 && (apart || (blocks[i] is Paragraph && blocks[i + 1] is Listing { Items: [{ IsEmpty: true }, ..] })))
+            if (i < blocks.Length - 1 && (apart || WouldRunTogether(blocks[i], blocks[i + 1])))
             {
                 yield return "";
             }
         }
     }
+
+    /// <summary>True if two blocks need an empty line between them even in a tight list.</summary>
+    private static bool WouldRunTogether(Block first, Block second) => (first, second) switch
+    {
+        // An empty list item cannot interrupt a paragraph (CommonMark 5.2).
+        (Paragraph, Listing { Items: [{ IsEmpty: true }, ..] }) => true,
+        (Grid, _) or (_, Grid) => true,
+        _ => false,
+    };
 
     private static IEnumerable<string> Lines(Block block, bool other) => block switch
     {

@@ -120,6 +120,23 @@ public class ExportingMarkdown(ITestOutputHelper output)
         Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(Passage.Of(MarkdownBlocks.Of(blocks), 2, "a")));
     }
 
+    [Theory]
+    [InlineData("- Før\n  | a | b |\n  |---|---|\n  </main>Etter")]
+    [InlineData("- | a | b |\n  |---|---|\n  | 1 | 2 |\n  </main>Etter")]
+    [InlineData("1. | a | b |\n   |---|---|\n   <div>Etter</div>")]
+    [InlineData("> - | a | b |\n>   |---|---|\n>   <p>Etter</p>")]
+    [InlineData("- | a | b |\n  |---|---|\n  <!-- -->\n  | c | d |\n  |---|---|")]
+    [InlineData("- > Før\n  <!-- -->\n  | a | b |\n  |---|---|")]
+    public void keeps_a_table_apart_from_its_neighbours_in_a_tight_list(string text)
+    {
+        var blocks = Passage.Of(text, 2, "a");
+
+        var again = Passage.Of(MarkdownBlocks.Of(blocks), 2, "a");
+
+        Assert.Contains("<table>", Shape.Of(again), StringComparison.Ordinal);
+        Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(again));
+    }
+
     /// <summary>
     /// What was written reads back as the same words in the same blocks; how rarely a mark is lost is printed. Most differences are ends of lines beside pasted
     /// HTML tags, which are blanks there and breaks without the tags, and addresses that run into an emoji or a letter with an accent.
