@@ -143,8 +143,9 @@ internal sealed class Server : IServed, IAsyncDisposable
         ScriptThatBuilds(name, switches, new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["BUILT_PROGRAM"] = Program });
 
     /// <summary>One of the scripts in deploy as people run it: it builds the program where that is not built.</summary>
+    /// <remarks>Bash cannot trap a signal that it inherits as ignored, as when the tests run under <c>nohup</c>.</remarks>
     public static Server ScriptThatBuilds(string name, IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment = null) =>
-        Begin("bash", [Path.Combine(Repository.Root, "deploy", name), .. switches], environment);
+        Begin("env", ["--default-signal=INT,HUP", "bash", Path.Combine(Repository.Root, "deploy", name), .. switches], environment);
 
     /// <summary>The switches that lead to a database.</summary>
     public static string[] Places(FreshDatabase database) =>
