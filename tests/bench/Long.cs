@@ -7,15 +7,14 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Bench;
 
 /// <summary>
-/// Measures how the cost of a feed depends on its length. Feeds of very different length in one database are activated, appended to and read in turn, through
+/// Measures how the cost of a feed depends on its length. Feeds of very different length in one database are activated and read in turn, through
 /// their grains. SQL writes their rows and events, so the updates have no events or labels of their own, one language, and the same publication time. The
-/// hashes are zeros, so this event log does not verify. The grains write the snapshots.
+/// hashes are zeros, so this event log does not verify.
 /// </summary>
 internal static class Long
 {
     private const int Chunk = 50_000;
     private const int Spare = 1_000;
-    private static readonly int BeforeSnapshots = Scale.Of(149, tiny: 2);
     /// <summary>An even number, so that each of a pair is activated first equally often.</summary>
     private static readonly int Starts = Scale.Of(12, tiny: 1);
     private static readonly int Rounds = Scale.Of(25, tiny: 1);
@@ -23,8 +22,6 @@ internal static class Long
     private static readonly FeedId warm = FeedId.OfTopic("identity");
     private static readonly FeedId small = FeedId.OfTopic("meaning");
     private static readonly FeedId large = FeedId.OfTopic("hope");
-    private static readonly FeedId fewEvents = FeedId.OfTopic("belonging");
-    private static readonly FeedId manyEvents = FeedId.OfTopic("empowerment");
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateTimeOffset start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly Dictionary<(string What, FeedId Feed), List<double>> times = [];
@@ -32,8 +29,7 @@ internal static class Long
     public static async Task<int> Run(string folder, string database, string entries)
     {
         var most = long.Parse(entries, CultureInfo.InvariantCulture);
-        var lengths = new Dictionary<FeedId, long>
-            { [warm] = 1_000, [small] = 1_000, [large] = most, [fewEvents] = 100, [manyEvents] = Math.Min(100_000, most) };
+        var lengths = new Dictionary<FeedId, long> { [warm] = 1_000, [small] = 1_000, [large] = most };
         var watch = Stopwatch.StartNew();
         await using (var services = await Store.Open(folder, database))
         {
@@ -41,34 +37,17 @@ internal static class Long
         }
 
         Say($"filled in {watch.Elapsed.TotalSeconds:0} s");
-        using (var silo = await RunningSilo.Start(folder, database))
-        {
-            foreach (var (feed, length) in lengths)
-            {
-                watch.Restart();
-                await Patiently(() => silo.Grains.Feed(feed).Window(none));
-                Say($"{feed}: {length} events read without a snapshot in {watch.Elapsed.TotalMilliseconds:0} ms");
-                for (var i = 0; i < BeforeSnapshots; i++)
-                {
-                    await silo.Grains.Feed(feed).Hear(0, none);
-                }
-            }
-        }
-
         for (var i = 0; i < Starts; i++)
         {
             using var silo = await RunningSilo.Start(folder, database);
             await Wake(silo.Grains, warm);
             await Use(silo.Grains, warm, lengths[warm]);
-            foreach (var (one, other) in new[] { (small, large), (fewEvents, manyEvents) })
-            {
-                // Otherwise the first one would read from disk for both.
-                await silo.Grains.FeedQueries.Page(one, long.MaxValue, IFeedGrain.WindowSize + 1, none);
-                await silo.Grains.FeedQueries.Page(other, long.MaxValue, IFeedGrain.WindowSize + 1, none);
-                await Wake(silo.Grains, i % 2 == 0 ? one : other);
-                await Wake(silo.Grains, i % 2 == 0 ? other : one);
-            }
 
+            // Otherwise the first one would read from disk for both.
+            await silo.Grains.FeedQueries.Page(small, long.MaxValue, IFeedGrain.WindowSize + 1, none);
+            await silo.Grains.FeedQueries.Page(large, long.MaxValue, IFeedGrain.WindowSize + 1, none);
+            await Wake(silo.Grains, i % 2 == 0 ? small : large);
+            await Wake(silo.Grains, i % 2 == 0 ? large : small);
             for (var round = 0; round < Rounds; round++)
             {
                 await Use(silo.Grains, small, lengths[small]);
@@ -78,11 +57,9 @@ internal static class Long
 
         var kind = database is "sqlite" ? "sqlite" : "postgres";
         Row($"activating a feed of {most} entries, {kind}", "activation", large, small, lengths);
-        Row($"one more entry in it, {kind}", "append", large, small, lengths);
-        Row($"its newest entries after that, {kind}", "page one", large, small, lengths);
+        Row($"its newest entries, {kind}", "page one", large, small, lengths);
         Row($"a page in its middle, {kind}", "middle", large, small, lengths);
         Row($"its last page, {kind}", "last", large, small, lengths);
-        Row($"activating a grain with {lengths[manyEvents]} events, {kind}", "activation", manyEvents, fewEvents, lengths);
         return 0;
     }
 
@@ -146,7 +123,6 @@ internal static class Long
 
     private static async Task Use(IGrainFactory grains, FeedId feed, long length)
     {
-        await Time("append", feed, () => grains.Feed(feed).Hear(0, none));
         await Time("page one", feed, () => grains.Feed(feed).Window(none));
         await Time("middle", feed, () => grains.FeedQueries.Page(feed, length / 2, Page + 1, none));
         await Time("last", feed, () => grains.FeedQueries.Page(feed, Page + 1, Page + 1, none));
@@ -163,23 +139,6 @@ internal static class Long
         }
 
         list.Add(taken);
-    }
-
-    /// <summary>Reading a million events takes longer than the time-out of a call. The activation continues meanwhile.</summary>
-    private static async Task Patiently(Func<Task> work)
-    {
-        for (var i = 0; ; i++)
-        {
-            try
-            {
-                await work();
-                return;
-            }
-            catch (TimeoutException) when (i < 20)
-            {
-                Say("… still waking");
-            }
-        }
     }
 
     private static void Row(string title, string what, FeedId of, FeedId than, Dictionary<FeedId, long> lengths)

@@ -19,7 +19,7 @@ public partial class RunningTheBenchmarks
         ["--pages"] = "memory of the server after this",
         ["--mix"] = "mix of readers beside 5 writes a second, 1 × the usual network",
         ["--silos"] = "updates published a second on three silos, 1 ms to the database",
-        ["--deep"] = "activating a grain with 200 events, postgres",
+        ["--deep"] = "its last page, postgres",
         ["--responses"] = "submission of it as Docx, postgres",
         ["--selections"] = "selection of a word of five updates, PostgreSQL",
         ["--offerings"] = "week of one town among 40 offerings, PostgreSQL",
