@@ -50,7 +50,7 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
             FROM (SELECT id, revision FROM update_row WHERE owner = {publisher.Value} AND state = 'published' AND audience = 'public'
               ORDER BY dated DESC, id DESC LIMIT {(long)Recent}) u
             JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-            JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted
+            JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             """,
             row => $"{row.Text("title")}\n{row.Text("body")}", cancellation);
         var activities = await GrainFactory.ActivityQueries.List(Caller.Public, new(publisher, null, null, null, null, null), null, Recent, cancellation);

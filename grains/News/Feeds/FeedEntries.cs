@@ -34,9 +34,13 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private const string Present = $"{Entries} AND NOT e.gone AND u.state = 'published'";
     private const string NewestFirst = "ORDER BY e.stands DESC, e.place DESC";
 
+    /// <summary>
+    /// Both parts of a text's key come from the variant. If they come from two tables, PostgreSQL looks up the hash alone,
+    /// and reads every update that has the same text.
+    /// </summary>
     private const string Texts = """
         LEFT JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
-        LEFT JOIN content c ON c.stream = 'update/u:' || e.update_id AND c.hash = v.hash AND NOT c.redacted
+        LEFT JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
         LEFT JOIN picture p ON p.id = e.picture
         ORDER BY e.stands DESC, e.place DESC, v.place
         """;
@@ -61,7 +65,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         LEFT JOIN feed_entry e ON e.feed = 'centres/' || c.id AND e.update_id = c.newest
         LEFT JOIN update_row u ON u.id = e.update_id
         LEFT JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
-        LEFT JOIN content t ON t.stream = 'update/u:' || e.update_id AND t.hash = v.hash AND NOT t.redacted
+        LEFT JOIN content t ON t.stream = 'update/u:' || v.update_id AND t.hash = v.hash AND NOT t.redacted
         LEFT JOIN picture p ON p.id = u.picture
         """;
 

@@ -80,7 +80,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         $"""
         SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
         JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-        JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted
+        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
         WHERE u.id = {update.Value} ORDER BY v.place
         """,
         Read, cancellation);
@@ -92,7 +92,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         FROM (SELECT update_id, dated FROM update_label WHERE kind = 'centre' AND value = {centre.Value} AND dated >= {from} AND dated <= {to} ORDER BY dated DESC, update_id DESC LIMIT {MostCandidates}) l
         JOIN update_row u ON u.id = l.update_id
         JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-        JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted
+        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
         ORDER BY l.dated DESC, u.id DESC, v.place
         """,
         Read, cancellation);

@@ -64,7 +64,7 @@ internal sealed class UpdateListQuery
               v.language AS language, c.title AS title, c.summary AS summary
             FROM ({(pages is [var only] ? only : $"{merged} ORDER BY dated DESC, id DESC LIMIT {most}")}) u
             LEFT JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-            LEFT JOIN content c ON c.stream = 'update/u:' || u.id AND c.hash = v.hash AND NOT c.redacted
+            LEFT JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             LEFT JOIN content a ON a.stream = 'update/u:' || u.id AND a.hash = u.attached AND NOT a.redacted
             ORDER BY u.dated DESC, u.id DESC, v.place
             """);

@@ -91,6 +91,18 @@ internal static class ListRows
         }
     }
 
+    /// <summary>The feed of one centre. Its newest entries share a text, and each older one has its own.</summary>
+    public static IEnumerable<Statement> FeedWithRepeatedText(int entries, int repeats)
+    {
+        var lastUnique = $"upd-{entries - repeats:d8}";
+        return
+        [
+            .. FeedsOf(centres: 1, entries),
+            Statement.Of($"UPDATE update_variant SET hash = hash || 'update/u:' || update_id WHERE update_id <= {lastUnique}"),
+            Statement.Of($"UPDATE content SET hash = hash || stream WHERE stream <= {$"update/u:{lastUnique}"}"),
+        ];
+    }
+
     private static IEnumerable<Statement> Rows()
     {
         for (var i = 1; i <= Many; i++)

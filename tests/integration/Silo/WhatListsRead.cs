@@ -318,6 +318,26 @@ public sealed class WhatListsRead
         Assert.All(shown, it => Assert.Equal((118, 2), (it.Newest!.Place, it.Newest.Texts.Length)));
     }
 
+    /// <summary>Most hashes are unique, so PostgreSQL's planner expects one row for the hash of a weekly notice too.</summary>
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    public async Task is_no_more_if_many_updates_have_the_same_text(DatabaseKind kind)
+    {
+        await using var database = await Databases.Fresh(kind);
+        await using var storage = await OpenStorage.Open(database);
+        await ListRows.Fill(storage.Database, ListRows.FeedWithRepeatedText(entries: 3000, repeats: 300));
+        AskedOfReadModel notes = new();
+        var ofFeed = await notes.Of(() => new FeedEntries(notes).Below(new("centres/c0000"), long.MaxValue, Limit, none));
+        UpdateListQuery list = new(Caller.Public, anything with { Centre = new("c0000") }, before: null, Limit);
+
+        await Assert.AllAsync([.. ofFeed, list.Statement], async query =>
+        {
+            var found = kind == DatabaseKind.Sqlite
+                ? await SqlitePlan.TooMuch(storage.Database, query, false)
+                : await PostgresPlan.TooMuchForReaders(storage.Database, query, PostgresPlan.Enough);
+            Assert.Empty(found);
+        });
+    }
+
     /// <summary>The look-out itself: it sees a query whose index is missing.</summary>
     [Theory, OnDatabases]
     public async Task would_be_noticed_if_it_were_more(DatabaseKind kind)
