@@ -60,11 +60,11 @@ count_tests() {
   read -r code took <"$results/end"
   read -r these_failed these_passed < <(sed -n 's/^\(Passed\|Failed\)! .*Failed: *\([0-9]*\), Passed: *\([0-9]*\),.*/\2 \3/p' "$results/log" |
     awk '{ f += $1; p += $2 } END { print f + 0, p + 0 }')
+  # An aborted run may have no failed test, only an exit code.
+  if [ "$code" != 0 ] && [ "$these_failed" = 0 ]; then these_failed=1; fi
   failed=$((failed + these_failed)) passed=$((passed + these_passed))
   echo "== $label: $these_passed passed, $these_failed failed in $took s"
   if [ "$code" != 0 ]; then
-    # An aborted run may have no failed test, only an exit code.
-    [ "$these_failed" != 0 ] || failed=$((failed + 1))
     failures+="== $label: exit code $code"$'\n'"$(list_failures "$results")"$'\n'
   elif [ "$these_passed" = 0 ] && [ -z "$only" ]; then
     fail "$label: no test ran"
