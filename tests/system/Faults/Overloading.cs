@@ -10,12 +10,19 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Faults;
 
-/// <summary>Ten times as many writes come as can be done, whether or not the earlier ones were answered.</summary>
+/// <summary>Up to ten times as many writes come as can be done, without waiting for the answers to earlier ones.</summary>
 [Trait("Size", "long")]
 [Collection("cluster")]
 public class Overloading
 {
     private const int Never = 60;
+
+    /// <summary>
+    /// About twice as many requests as the server lets run and wait. Each holds a socket, and a test host that runs out of
+    /// file descriptors crashes with "Out of memory".
+    /// </summary>
+    private const int MostUnanswered = 1500;
+
     private static readonly TimeSpan storm = TimeSpan.FromSeconds(Trials.Size(4, 10, 30));
     private static readonly TimeSpan calm = TimeSpan.FromSeconds(Trials.Size(2, 3, 5));
 
@@ -69,7 +76,7 @@ public class Overloading
         return Math.Max(40, (int)(done / calm.TotalSeconds));
     }
 
-    /// <summary>So many come each second, in fifty waves, and wait for nobody.</summary>
+    /// <summary>So many come each second, in fifty waves. Those beyond <see cref="MostUnanswered"/> stay away.</summary>
     private static async Task<IReadOnlyCollection<Answer>> Come(HttpClient client, int aSecond, TimeSpan length)
     {
         ConcurrentQueue<Answer> answers = [];
@@ -79,7 +86,11 @@ public class Overloading
         {
             for (var due = (int)(Stopwatch.GetElapsedTime(began).TotalSeconds * aSecond); come < due; come++)
             {
-                coming.Add(Task.Run(async () => answers.Enqueue(await Write(client))));
+                var unanswered = coming.Count - answers.Count;
+                if (unanswered < MostUnanswered)
+                {
+                    coming.Add(Task.Run(async () => answers.Enqueue(await Write(client))));
+                }
             }
 
             await Task.Delay(20);
