@@ -72,6 +72,10 @@ internal static class OccurrenceWords
                 "Mange holder stengt denne dagen.",
                 "Mange held stengt denne dagen.",
                 "Many places are closed on this day."],
+            OccurrenceCause.ScheduleLost => words[
+                "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
+                "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
+                "We have had a technical fault, so the time and place may have changed."],
             OccurrenceCause.Unchecked => words.DoubtMeans,
             _ => null,
         };

@@ -119,8 +119,12 @@ internal static class ActivityApiRules
           their registrations are cancelled at the deadline.
 
         If a course is under way, `starts` is the new start of its next day, and the later days move with it. `days`
-        moves or drops single days of the programme instead. A day that has begun cannot be moved or dropped
-        (`activity.day_was_held`).
+        moves or drops single days of the programme instead. That includes a past day, unless attendance or a head
+        count is recorded for it (`activity.day_was_held`). If the whole activity moves before it has begun,
+        `signUpUntil` moves by as many days, but never into the past.
+
+        If a restore has lost a change of time or place, the agenda says `ring-first`. To end that, send a time together
+        with `place` or a house in `location`, even if they are unchanged. A `digital` activity needs only the time.
 
         To correct the `reason` for the latest change, send `POST …/shape` again with only the same `to` (the new format
         or state) and the new `reason`. Nobody is notified.
@@ -137,6 +141,8 @@ internal static class ActivityApiRules
         """);
 
     public static ApiRule StandardEvaluation => new([ActivityOperations.HoldActivity], """
+        Until the last day of a course has begun, this request only records `attended`, and the course runs on.
+
         `askParticipants: true` opens the standard evaluation, as the desk does: five standard questions for 14 days.
         The evaluation opens only if at least three people attended, or five if the activity has a commissioner.
         """);

@@ -132,6 +132,10 @@ public sealed partial record ActivityView(
     [Id(11)]
     public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
 
+    /// <summary>What it stores about whether people should ring first.</summary>
+    [Id(12)]
+    public ActivityDoubts Doubts { get; init; } = ActivityDoubts.None;
+
     /// <summary>Centres and members, the owner first. Only <see cref="Organisers"/> can see participants.</summary>
     public ImmutableArray<CentreConsent> OrganisersAndMembers() => [.. Organisers.UnionBy(Members, it => it.Id)];
 }

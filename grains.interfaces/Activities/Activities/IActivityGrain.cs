@@ -65,7 +65,7 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("complete-follow-up")]
     Task<Refusal?> CompleteFollowUp(Command command, ParticipantFollowUp followUp, int changesSeen, CancellationToken cancellation);
 
-    /// <summary>Sends an address its private links again, each at most once in 24 hours. Nothing tells whether it has any.</summary>
+    /// <summary>Sends an address its private links in one e-mail, at most once in 24 hours. Nothing tells whether it has any.</summary>
     [Alias("resend-link")] Task ResendLink(string email, CancellationToken cancellation);
 
     /// <summary>Accepts the invitation for a centre. Idempotent.</summary>
@@ -97,7 +97,11 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Opens registration.</summary>
     [Alias("open")] Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation);
 
-    /// <summary>Records that the activity has taken place.</summary>
+    /// <summary>Says whether a day takes place although its house is closed. For organisers. Idempotent.</summary>
+    [Alias("go-on")]
+    Task<Outcome<ActivityView>> GoOn(Command command, DateOnly day, bool goesOn, CancellationToken cancellation);
+
+    /// <summary>Records that the activity has taken place. A course runs on until its last day has begun.</summary>
     [Alias("hold")] Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation);
 
     /// <summary>Marks the activity as held with a head count, or corrects the count later.</summary>

@@ -53,7 +53,7 @@ public enum FollowUpKind
 [GenerateSerializer, Immutable, Alias("participant-follow-up")]
 public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind Kind);
 
-/// <summary>Moves or drops one coming day of a course.</summary>
+/// <summary>Moves or drops one day of a course, unless attendance is recorded for it.</summary>
 /// <param name="Day">The day in Norway.</param>
 /// <param name="Starts">Its new start; null to drop it.</param>
 [GenerateSerializer, Immutable, Alias("day-move")]

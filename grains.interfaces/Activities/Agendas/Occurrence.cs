@@ -39,6 +39,9 @@ public enum OccurrenceCause
 
     /// <summary>Nobody has confirmed the offering for half a year.</summary>
     Unchecked,
+
+    /// <summary>A restore has lost a change of its time or place, and staff have not entered them again.</summary>
+    ScheduleLost,
 }
 
 /// <summary>What somebody does to take part.</summary>

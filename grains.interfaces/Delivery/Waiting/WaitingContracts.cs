@@ -168,6 +168,9 @@ public static class WaitingTypes
     /// <summary>Say where coming activities and offerings are, and who may come.</summary>
     public const string Unclear = "agenda.unclear";
 
+    /// <summary>Settle whether something takes place, about which people are asked to ring first.</summary>
+    public const string RingFirst = "agenda.ring_first";
+
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
 
@@ -213,7 +216,7 @@ public static class WaitingTypes
         Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
-        Joined, Resumed, HearingMoved];
+        Joined, Resumed, HearingMoved, RingFirst];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -29,7 +29,7 @@ internal sealed partial record Activity
             return (null, mistimed);
         }
 
-        if ((ends ?? EndFrom(starts!.Value)) is not { } end)
+        if ((ends ?? Schedule.EndFrom(starts!.Value)) is not { } end)
         {
             return (null, ActivityRefusals.NoTime);
         }
@@ -42,7 +42,7 @@ internal sealed partial record Activity
         profile = owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
         return (new(
             owner, profile, Format, new(new(starts, null), new(end, null), null),
-            SessionsAt(starts!.Value, end),
+            SessionsAt(starts!.Value),
             [], new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null), Rules)
         {
             IsUnlisted = Facts.IsUnlisted, CertificateAfter = CertificateAfter,

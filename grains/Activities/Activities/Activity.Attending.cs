@@ -33,6 +33,15 @@ internal sealed partial record Activity
         return new(mode, party, hasShare ? centre : null, Organisation: null, Person: null, details);
     }
 
+    /// <summary>An iterator, so that a sign-up never pays for it.</summary>
+    private IEnumerable<DateOnly> AttendedDays()
+    {
+        foreach (var day in CountedDays.Concat(Seats.All.Values.SelectMany(it => DaysOf(it))))
+        {
+            yield return day;
+        }
+    }
+
     /// <summary>The day to tick: the given one, or the one that it is. Null for an activity of one day.</summary>
     private DateOnly? DayOf(DateOnly? day, DateTimeOffset now) =>
         Days is { IsEmpty: false } days ? day ?? ActivityView.DayAt(days, Oslo.Local(now).DateTime) : null;

@@ -32,7 +32,7 @@ internal sealed partial record Activity
     {
         var (before, after) = (Commissioners.ToHashSet(), With(PartnerRole.Commissioner, profile).ToHashSet());
         return !before.IsSubsetOf(after) && !Seats.All.IsEmpty ? ActivityRefusals.CommissionerStays
-            : !after.IsSubsetOf(before) && HasBegun(now) ? ActivityRefusals.AlreadyBegun
+            : !after.IsSubsetOf(before) && Schedule.HasBegun(now) ? ActivityRefusals.AlreadyBegun
             : null;
     }
 

@@ -10,7 +10,7 @@ internal sealed partial record Activity
     /// <summary>Seats them where there is room. The others wait, in the order of sign-up. Nobody else loses a seat.</summary>
     private RepeatsConverted ConvertRepeats(DateTimeOffset now)
     {
-        if (IsForgotten || (IsPast(now) && Halt != ActivityHalt.Postponed))
+        if (IsForgotten || (Schedule.IsPast(now) && Halt != ActivityHalt.Postponed))
         {
             return new([], now);
         }

@@ -43,7 +43,7 @@ internal sealed partial record Activity
             return ForOrganisers(by) ?? ActivityRefusals.NoTime;
         }
 
-        var change = ActivityChange.None with { Time = TimeOf(date), Programme = SessionsAt(date.Starts, date.Ends) };
+        var change = ActivityChange.None with { Time = TimeOf(date), Programme = SessionsAt(date.Starts) };
         return Change(by, basedOn: null, change, ActivityContext.Nothing, now);
     }
 
@@ -58,9 +58,9 @@ internal sealed partial record Activity
 
     private static ActivityTime TimeOf(DateOption date) => new(new(date.Starts, null), new(date.Ends, null), Period: null);
 
-    private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts, DateTimeOffset ends) =>
+    private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts) =>
     [
-        .. Programme(new(starts, ends, Period: null)).Select(
+        .. Schedule.ProgrammeFrom(starts).Select(
             it => new ProgrammeSession(new(it.Starts, null), new(it.Ends, null), it.Title, it.Track, it.Room, it.Speakers)),
     ];
 

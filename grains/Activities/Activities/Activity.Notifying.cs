@@ -14,7 +14,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> WithNotices(
         Decision<ActivityEvent> decision, Caller by, Surroundings surroundings, DateTimeOffset now, bool isPlaceCorrection = false)
     {
-        if (!IsPublic || Phase >= ActivityPhase.Held || decision.Events.IsDefaultOrEmpty)
+        if (!IsPublic || decision.Events.IsDefaultOrEmpty || With(decision.Events).Phase >= ActivityPhase.Held)
         {
             return decision;
         }
@@ -28,8 +28,8 @@ internal sealed partial record Activity
             events.AddRange(after.MoveTo(house, Facts.Profile.Place, now));
         }
 
-        var aspects = ScheduleComparison.Of(before, With(events).PlacedIn(surroundings), now, isPlaceCorrection);
-        return decision with { Events = [.. events, .. Notices(events, aspects, by.Organisation, now)] };
+        var difference = ScheduleComparison.Of(before, With(events).PlacedIn(surroundings), now, isPlaceCorrection);
+        return decision with { Events = [.. events, .. Notices(events, difference, by.Organisation, now)] };
     }
 
     /// <summary>Follows a change to a house or an offering.</summary>
@@ -52,25 +52,47 @@ internal sealed partial record Activity
         }
 
         var after = With(events).PlacedIn(later);
-        var aspects = ScheduleComparison.Of(before, after, now);
+        var difference = ScheduleComparison.Of(before, after, now);
         if (change.IsCorrection)
         {
-            aspects &= ~ScheduleAspects.Place;
+            difference = difference with { Aspects = difference.Aspects & ~ScheduleAspects.Place };
         }
 
-        if (IsPublic && aspects == ScheduleAspects.None && events.Count == 0 && before.Place != after.Place)
+        if (IsPublic && difference.Aspects == ScheduleAspects.None && events.Count == 0 && before.Place != after.Place)
         {
             // Nobody is told of a new spelling, but calendars take it only with a higher sequence number.
             events.Add(new ScheduleChanged(Told: [], Revision + 1, Sequence + 1, now, IsCorrection: true));
         }
 
-        return events.Concat(IsPublic ? Notices(events, aspects, change.Centre, now) : []).ToImmutableArray();
+        return events.Concat(IsPublic ? Notices(events, difference, change.Centre, now) : []).ToImmutableArray();
+    }
+
+    /// <summary>Says whether a day takes place although its house is closed.</summary>
+    public Decision<ActivityEvent> GoOn(Caller by, DateOnly day, bool goesOn, Surroundings surroundings, DateTimeOffset now)
+    {
+        if (ForOrganisers(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (!goesOn)
+        {
+            var overruled = Doubts.Overruled.Where(it => it.Day == day);
+            return overruled.Select(it => new ClosingOverruled(it, GoesOn: false, now)).ToImmutableArray<ActivityEvent>();
+        }
+
+        // Only a closing that staff can have seen is overruled.
+        var placed = PlacedIn(surroundings);
+        var cause = ActivityOccurrences.Of(placed, now).FirstOrDefault(it => it.Day == day)?.Cause;
+        return cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours && placed.Host is { } house
+            ? new ClosingOverruled(new(house.Id, day), GoesOn: true, now)
+            : Decision.AlreadySo;
     }
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
     public ImmutableArray<ParticipantFollowUp> OpenAmong(IEnumerable<ParticipantFollowUp> stored, DateTimeOffset now)
     {
-        var isOver = Phase >= ActivityPhase.Held || (IsPast(now) && Halt != ActivityHalt.Postponed);
+        var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHalt.Postponed);
         return
         [
             .. from followUp in stored
@@ -106,15 +128,20 @@ internal sealed partial record Activity
         return profile == Facts.Profile ? [] : [new ActivityChanged(Facts with { Profile = profile }, Rules, now)];
     }
 
-    private List<ActivityEvent> Notices(List<ActivityEvent> events, ScheduleAspects aspects, OrganisationId? author, DateTimeOffset now)
+    private List<ActivityEvent> Notices(
+        List<ActivityEvent> events, ScheduleDifference difference, OrganisationId? author, DateTimeOffset now)
     {
         var after = With(events);
+        var aspects = difference.Aspects;
         var isReshaped = events.Any(it => it is ActivityReshaped);
         List<ActivityEvent> notices = [];
         if (aspects != ScheduleAspects.None && !isReshaped)
         {
             notices.Add(new ScheduleChanged(
-                [.. after.NamedOrganisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now));
+                [.. after.NamedOrganisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now)
+            {
+                HasOtherPlace = aspects.HasFlag(ScheduleAspects.Place),
+            });
         }
 
         notices.AddRange(
@@ -123,7 +150,7 @@ internal sealed partial record Activity
             group who.Id by AspectsFor(who, aspects) into same
             where same.Key != ScheduleAspects.None
             from some in same.Chunk(MostInOneEvent)
-            select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now));
+            select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days });
         return notices;
     }
 

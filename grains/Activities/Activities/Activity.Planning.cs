@@ -78,10 +78,19 @@ internal sealed partial record Activity
         facts = facts with { Meeting = meeting, IsUnlisted = change.IsUnlisted ?? Facts.IsUnlisted, CertificateAfter = certificateAfter,
             Welcome = welcome, MovedFrom = Facts.MovedFrom,
             SignUpUntil = change.RemovesSignUpUntil ? null : change.SignUpUntil ?? Facts.SignUpUntil };
+        if (facts.SignUpUntil == Facts.SignUpUntil)
+        {
+            facts = facts with { SignUpUntil = Schedule.SignUpUntilFrom(facts.Times.Starts, now) };
+        }
+
+        // Only an edit can enter a period again.
+        var entersPeriod = Times.Starts is null && change.Time is not null;
         var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
-        return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now) ?? DropsHeldDay(facts, now)
+        return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now) ?? Schedule.DropsAttendedDay(facts, now)
             ?? CannotChangeTo(facts, seats, rules, invite) ?? AnnounceActivity.OutOfScope(by, this, facts) ?? CheckLimits(facts)) is { } no ? no
-            : OnlyTextsOnceHeld(Changes(facts, seats, rules, invite, now)).Then(events => With(events).Advance(by, change.Then, now));
+            : OnlyTextsOnceHeld(Changes(facts, seats, rules, invite, now))
+                .Then(events => With(events).Advance(by, change.Then, now))
+                .Then(_ => ConfirmSchedule(entersPeriod, now));
     }
 
     /// <summary>
@@ -131,7 +140,7 @@ internal sealed partial record Activity
         ({ } refusal, _, _) => refusal,
         (_, not ActivityPhase.Proposed, _) => ActivityRefusals.NotProposed,
         (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-        _ when Times.Starts is null && !IsPast(now) && !HasDays => ActivityRefusals.NeedsTimes,
+        _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDays => ActivityRefusals.NeedsTimes,
         _ => new ActivityConfirmed(now) { IsQuiet = isQuiet || Facts!.IsUnlisted || !by.MayPublishUpdates() },
     };
 
@@ -143,7 +152,7 @@ internal sealed partial record Activity
         (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
         (_, ActivityPhase.Open, _) => Decision.AlreadySo,
         _ when Times.Starts is null => ActivityRefusals.NeedsTimes,
-        _ when NextStart(now) is null => ActivityRefusals.AlreadyBegun,
+        _ when Schedule.NextStart(now) is null => ActivityRefusals.AlreadyBegun,
         _ => new RegistrationOpened(now),
     };
 
@@ -154,9 +163,11 @@ internal sealed partial record Activity
         (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
         (_, ActivityPhase.Held or ActivityPhase.Reported, _) when counted is null || counted == Counted => Decision.AlreadySo,
         (_, < ActivityPhase.Held, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-        (_, < ActivityPhase.Held, _) when !HasBegun(now) => ActivityRefusals.NotYetOver,
+        (_, < ActivityPhase.Held, _) when !Schedule.HasBegun(now) => ActivityRefusals.NotYetOver,
         _ when (counted?.Physical is not null && Seats.Physical is null) || (counted?.Digital is not null && Seats.Digital is null) =>
             ActivityRefusals.NoSuchMode,
+        (_, < ActivityPhase.Held, _) when Schedule.NextStart(now) is not null =>
+            counted is null ? Decision.AlreadySo : Count(counted, now),
         _ => new ActivityHeld(now) { Counted = counted, AsksParticipants = asksParticipants },
     };
 
@@ -184,6 +195,13 @@ internal sealed partial record Activity
         _ => [],
     };
 
+    private Decision<ActivityEvent> Count(HeadCount counted, DateTimeOffset now)
+    {
+        ActivityCounted count = new(counted, DayOf(day: null, now) ?? Oslo.DayOf(now), now);
+        var isKnown = counted == Counted && With(count).CountedDays.SequenceEqual(CountedDays);
+        return isKnown ? Decision.AlreadySo : count;
+    }
+
     private Decision<ActivityEvent> Advance(Caller by, ActivityStep step, DateTimeOffset now) => (step, Phase) switch
     {
         (ActivityStep.Confirm or ActivityStep.Open, ActivityPhase.Proposed) =>
@@ -191,15 +209,6 @@ internal sealed partial record Activity
         (ActivityStep.Open, _) => Open(by, basedOn: null, now),
         _ => Decision.AlreadySo,
     };
-
-    /// <summary>True from the start time on.</summary>
-    private bool HasBegun(DateTimeOffset now) =>
-        Times.Starts is { } starts ? starts <= now : Period.TryParse(Times.Period, out var period) && period.Begins <= now;
-
-    /// <summary>True if the days are known, and only the hours are missing. People want to keep the days free.</summary>
-    private bool HasDays => Period.TryParse(Times.Period, out var period) && period.IsOfDays;
-
-    private bool IsPast(DateTimeOffset now) => Times.Ends is { } ends ? ends <= now : Period.TryParse(Times.Period, out var period) && period.Ends <= now;
 
     private PlannedSeats Planned => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
 
@@ -267,7 +276,7 @@ internal sealed partial record Activity
         return events.Count == 0 ? Decision.AlreadySo : events.ToImmutableArray();
     }
 
-    private Activity With(IEnumerable<ActivityEvent> events) => events.Aggregate(this, (it, change) => it.With(change));
+    public Activity With(IEnumerable<ActivityEvent> events) => events.Aggregate(this, (it, change) => it.With(change));
 }
 
 /// <summary>Facts from other grains that an activity needs for a decision.</summary>

@@ -16,9 +16,13 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> LeaveAgain(OrganisationId organiser, DateTimeOffset now) =>
         AsMember(Leave(Caller.System, organiser), organiser, now);
 
-    /// <summary>Drops a coming day of a course. Participants were told the first time, so they are asked nothing.</summary>
+    /// <summary>Drops a day of a course. Participants were told the first time, so they are asked nothing.</summary>
     public Decision<ActivityEvent> CancelDayAgain(DateOnly day, DateTimeOffset now) =>
-        WithDaysMoved([new(day, Starts: null)], now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
+        Schedule.Without(day, now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
+
+    /// <summary>Stands in for a change of time or place, of which the log has only the activity's id.</summary>
+    public Decision<ActivityEvent> LoseSchedule(DateTimeOffset now) =>
+        IsPublic && Phase < ActivityPhase.Held && !Doubts.IsScheduleLost ? new ScheduleLost(now) : Decision.AlreadySo;
 
     /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
     /// <param name="resumed">The end of the downtime.</param>
@@ -43,5 +47,16 @@ internal sealed partial record Activity
         }
 
         return Recorded(given);
+    }
+
+    private Decision<ActivityEvent> ConfirmSchedule(bool isEntered, DateTimeOffset now) =>
+        Doubts.IsScheduleLost && isEntered ? new ScheduleConfirmed(now) : Decision.AlreadySo;
+
+    /// <summary>The same time and place count too, because the lost change may have been taken back.</summary>
+    private static bool HasTimeAndPlace(ShapeChange change)
+    {
+        var hasTime = change is not { Starts: null, Ends: null } || change.Days.Any(it => it.Starts is not null);
+        var hasPlace = change is { To: ActivityShape.Digital } or { Place.Length: > 0 } or { Location.Centre: not null };
+        return hasTime && hasPlace;
     }
 }

@@ -172,7 +172,7 @@ internal sealed partial record Activity
         (_, { State: RegistrationState.Attended } who) when DayOf(day, now) is not { } on || DaysOf(who).Contains(on) => Decision.AlreadySo,
         (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
         _ when Halt != ActivityHalt.None => ActivityRefusals.IsHalted,
-        _ when !HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) => ActivityRefusals.NotYetOver,
+        _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) => ActivityRefusals.NotYetOver,
         (_, { } who) => Recorded(SeatAllocation.Nothing(Seats).Put(who with
         {
             State = RegistrationState.Attended, OfferUntil = null, ChooseUntil = null, Cause = who.Waits ? SeatCause.CameAnyway : who.Cause,
@@ -270,9 +270,21 @@ internal sealed partial record Activity
     public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHalt.None;
 
     /// <summary>True from the start of the last day on, unless the activity was postponed or cancelled.</summary>
-    private bool TookPlace(DateTimeOffset now) => Phase >= ActivityPhase.Held || (Halt == ActivityHalt.None && HasBegun(now) && NextStart(now) is null);
+    private bool TookPlace(DateTimeOffset now) =>
+        Phase >= ActivityPhase.Held || (Halt == ActivityHalt.None && Schedule.HasBegun(now) && Schedule.NextStart(now) is null);
 
-    private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && NextStart(now) is not null;
+    /// <summary>Somebody who has attended one day of a course is still expected on the others.</summary>
+    private bool IsExpected(Registration who, DateTimeOffset now) =>
+        who.IsActive || (who.State == RegistrationState.Attended && !Days.IsEmpty && !TookPlace(now));
+
+    private SeatAllocation WithOffersUntilNextDay(SeatAllocation given, DateTimeOffset now)
+    {
+        var next = Schedule.NextStart(now);
+        var late = given.Seats.All.Values.Where(it => it.State == RegistrationState.Offered && it.OfferUntil > next);
+        return late.Aggregate(given, (so, who) => so.Put(who with { OfferUntil = next, Cause = SeatCause.Reshaped }));
+    }
+
+    private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && Schedule.NextStart(now) is not null;
 
     private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpCloses(Facts!);
 
@@ -281,9 +293,9 @@ internal sealed partial record Activity
 
     /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start of the next day.</summary>
     private SeatAllocator Giving(DateTimeOffset now) =>
-        new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), NextStart(now)));
+        new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Schedule.NextStart(now)));
 
-    private DateTimeOffset ChooseBy(DateTimeOffset now) => Earlier(now.AddDays(Rules.ChoiceDays), NextStart(now) ?? Times.Ends);
+    private DateTimeOffset ChooseBy(DateTimeOffset now) => Earlier(now.AddDays(Rules.ChoiceDays), Schedule.NextStart(now) ?? Times.Ends);
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
 

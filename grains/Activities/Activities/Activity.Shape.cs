@@ -41,15 +41,16 @@ internal sealed partial record Activity
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
         var context = ActivityContext.Nothing with { Surroundings = surroundings ?? Surroundings.None };
         var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
-        return !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
+        var reshaped = !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
             ? edited.Then(_ => CorrectReason(reasonHash, now))
             : edited.Then(events => With(events).ChangeShape(by, change, reasonHash, hasOtherPlace, now));
+        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now));
     }
 
     private Decision<ActivityEvent> ChangeShape(Caller by, ShapeChange change, string reasonHash, bool hasOtherPlace, DateTimeOffset now)
     {
         var halts = change.To is ActivityShape.Postponed or ActivityShape.Cancelled;
-        var schedule = Rescheduled(change, now, halts);
+        var schedule = Schedule.Rescheduled(change, needsComingDay: Phase == ActivityPhase.Open, now);
         var times = schedule.Value?.Times;
         var format = change.To switch { ActivityShape.Physical => ActivityFormat.Physical, ActivityShape.Digital => ActivityFormat.Digital,
             ActivityShape.Hybrid => ActivityFormat.Hybrid, _ => Format };
@@ -68,6 +69,7 @@ internal sealed partial record Activity
         ActivityReshaped reshaped = new(change.To, format, times!, schedule.Value.Programme, change.Unanswered, reasonHash, now)
         {
             HasOtherPlace = hasOtherPlace,
+            SignUpUntil = schedule.Value.SignUpUntil,
         };
         var isSameShape = Halt == With(reshaped).Halt && format == Format && !isRescheduled && !hasOtherPlace;
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersBesides(by) };
@@ -160,12 +162,6 @@ internal sealed partial record Activity
         var isTooFew = seats != Planned && byMode.Any(it => it.Sum() > PlanOf(it.Key)?.Capacity);
         return isTooFew ? ActivityRefusals.FewerSeatsThanAttend : null;
     }
-
-    private DateTimeOffset? EndFrom(DateTimeOffset starts) => Times is { Starts: { } from, Ends: { } to } ? Oslo.Moved(to, from, starts) : null;
-
-    private ImmutableArray<ShownSession> Programme(PlannedTime times) =>
-        times.Starts == Times.Starts || Times.Starts is not { } from || times.Starts is not { } to ? Facts!.Programme
-        : [.. Facts!.Programme.Select(it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) })];
 
     /// <summary>
     /// When the reserved seats are released after a change of the start time: as long before it as planned. If that is over, halfway to the start.

@@ -72,6 +72,13 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public HeadCount? Counted { get; init; }
 
+    /// <summary>The days of a running course on which somebody counted heads.</summary>
+    public ImmutableArray<DateOnly> CountedDays { get; init; } = [];
+
+    public CourseHistory? History { get; init; }
+
+    public ActivityDoubts Doubts { get; init; } = ActivityDoubts.None;
+
     /// <summary>True if the usual evaluation is to be opened.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AsksParticipants { get; init; }
@@ -112,6 +119,10 @@ internal sealed partial record Activity
     [JsonIgnore]
     public PlannedTime Times => Facts?.Times ?? new(null, null, null);
 
+    /// <summary>Its days. Only an activity that exists has any.</summary>
+    [JsonIgnore]
+    public Schedule Schedule => new(Facts!, History, IsPublic, IsHalted: Halt != ActivityHalt.None, AttendedDays());
+
     /// <summary>The owner, and the centres that accepted.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> Organisers => Others.Accepted.Prepend(Owner);
@@ -143,7 +154,7 @@ internal sealed partial record Activity
             : registrations.Select(Seats.Find).FirstOrDefault(it =>
                 it is { State: RegistrationState.Registered or RegistrationState.Attended } or { LeftAfterAttending: true })?.Id;
         return new(
-            State, Halt == ActivityHalt.None && HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by), seat, Facts!.Profile.Language,
+            State, Halt == ActivityHalt.None && Schedule.HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by), seat, Facts!.Profile.Language,
             ActivityRows.Dated(Times), IsPublic)
         {
             IsUnlisted = Facts.IsUnlisted,
@@ -173,7 +184,7 @@ internal sealed partial record Activity
             Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
             InvitedMembers = MembersWith(it.Facts.Profile),
             TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
-            History = HistoryAfter(it.Facts.Times, it.Facts.Programme, it.At),
+            History = Schedule.HistoryAfter(it.Facts.Times, it.Facts.Programme, Format, it.At),
         }).Announced(it.At),
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
         MembersInvited it => this with { InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true), Revision = Revision + 1 },
@@ -192,16 +203,32 @@ internal sealed partial record Activity
             Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held, Counted = it.Counted ?? Counted,
             AsksParticipants = AsksParticipants || it.AsksParticipants,
         },
+        ActivityCounted it => Revised(it.At) with
+        {
+            Counted = it.Counted,
+            CountedDays = it.Counted is { Physical: > 0 } or { Digital: > 0 }
+                ? [.. CountedDays.Union([it.Day])]
+                : CountedDays.Remove(it.Day),
+        },
+        ClosingOverruled { GoesOn: true } it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Add(it.Closing) }),
+        ClosingOverruled it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Remove(it.Closing) }),
+        ScheduleLost it => Revised(it.At, Doubts with { IsScheduleLost = true }),
+        ScheduleConfirmed it => Revised(it.At, Doubts with { IsScheduleLost = false }),
         ActivityReported it => Revised(it.At) with { Phase = ActivityPhase.Reported },
         ActivityReshaped it => (Revised(it.At) with
         {
             Halt = it.To switch { ActivityShape.Postponed => ActivityHalt.Postponed, ActivityShape.Cancelled => ActivityHalt.Cancelled,
                 _ => ActivityHalt.None },
-            Format = it.Format, Facts = Facts! with { Times = it.Times, Programme = it.Programme, MovedFrom = StartBefore(it) }, ReasonHash = it.ReasonHash,
+            Format = it.Format, ReasonHash = it.ReasonHash,
+            Facts = Facts! with
+            {
+                Times = it.Times, Programme = it.Programme, MovedFrom = StartBefore(it),
+                SignUpUntil = it.SignUpUntil ?? Facts.SignUpUntil,
+            },
             Sequence = IsPublic ? Sequence + 1 : Sequence, Unanswered = it.Unanswered,
             Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes, Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
             Unaware = it.Told ?? Unaware,
-            History = HistoryAfter(it.Times, it.Programme, it.At),
+            History = Schedule.HistoryAfter(it.Times, it.Programme, Format, it.At),
         }).Announced(it.At),
         ActivityReasonCorrected it => Revised(it.At) with
         {
@@ -262,9 +289,12 @@ internal sealed partial record Activity
 
     private bool Moves(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
 
-    private Activity Announced(DateTimeOffset at) => IsAnnounced || IsQuiet || !IsPublic || IsPast(at) ? this : this with { IsAnnounced = true };
+    private Activity Announced(DateTimeOffset at) => IsAnnounced || IsQuiet || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };
 
     private Activity Revised(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
+
+    private Activity Revised(DateTimeOffset at, ActivityDoubts doubts) =>
+        Revised(at) with { Doubts = doubts, Sequence = IsPublic ? Sequence + 1 : Sequence };
 
     private Activity Answered(OrganisationId centre, ConsentState consent) =>
         this with { Others = Others.Answer(centre, consent), Unaware = Unaware.Remove(centre), Revision = Revision + 1 };

@@ -39,7 +39,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         "reason",
     ]);
 
-    public int SnapshotForm => 4;
+    public int SnapshotForm => 5;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 
@@ -65,6 +65,11 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         ActivityConfirmed => $"confirmed the activity {id}",
         RegistrationOpened => $"opened the registration for the activity {id}",
         ActivityHeld => $"marked the activity {id} as held",
+        ActivityCounted => $"counted who came to the activity {id}",
+        ClosingOverruled { GoesOn: true } => $"let a day of the activity {id} take place in a closed house",
+        ClosingOverruled => $"let a closing apply again to a day of the activity {id}",
+        ScheduleLost => $"marked the time and place of the activity {id} as uncertain after a restore",
+        ScheduleConfirmed => $"entered the time and place of the activity {id} again",
         ActivityReported => $"reported the activity {id}",
         ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
         ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
@@ -179,6 +184,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReshaped => "activity.reshaped",
             ActivityChanged or ActivityReasonCorrected or SeatsPlanned or SharesReleased or OrganiserAccepted or OrganiserWithdrew => "activity.changed",
             ScheduleChanged => "activity.changed",
+            ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
             MemberAnswered or ActivityNetworkRemoved => "activity.changed",
             _ when it.Before.State != it.After.State => "activity.changed",
             _ => null,

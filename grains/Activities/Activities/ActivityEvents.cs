@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Agendas;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 
@@ -40,6 +41,10 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(MemberAnswered), "activity.member_answered")]
 [JsonDerivedType(typeof(ActivityNetworkRemoved), "activity.network_removed")]
 [JsonDerivedType(typeof(RemovalSeen), "activity.removal_seen")]
+[JsonDerivedType(typeof(ActivityCounted), "activity.counted")]
+[JsonDerivedType(typeof(ClosingOverruled), "activity.closing_overruled")]
+[JsonDerivedType(typeof(ScheduleLost), "activity.schedule_lost")]
+[JsonDerivedType(typeof(ScheduleConfirmed), "activity.schedule_confirmed")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -90,6 +95,18 @@ internal sealed record ActivityHeld(DateTimeOffset At) : ActivityEvent
     public bool AsksParticipants { get; init; }
 }
 
+/// <summary>Heads were counted while days of a course remain. The day is the last one that had begun.</summary>
+internal sealed record ActivityCounted(HeadCount Counted, DateOnly Day, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>An organiser said that a day takes place in a closed house, or took that back.</summary>
+internal sealed record ClosingOverruled(OverruledClosing Closing, bool GoesOn, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>A restore lost a change of time or place.</summary>
+internal sealed record ScheduleLost(DateTimeOffset At) : ActivityEvent;
+
+/// <summary>An organiser entered time and place again.</summary>
+internal sealed record ScheduleConfirmed(DateTimeOffset At) : ActivityEvent;
+
 internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
 
 /// <summary>The format, schedule or state changed. The events appended with it hold the effect on registrations.</summary>
@@ -115,6 +132,10 @@ internal sealed record ActivityReshaped(
     /// <summary>True if <see cref="ParticipantsNotified"/> says who is told. Before release 0.6.0, everybody was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCompared { get; init; }
+
+    /// <summary>The resulting last day for signing up; null keeps it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? SignUpUntil { get; init; }
 }
 
 /// <summary>Coming days differ after an edit, or after a change to the house or the offering.</summary>
@@ -124,11 +145,21 @@ internal sealed record ActivityReshaped(
 /// <param name="At">The time of the change.</param>
 /// <param name="IsCorrection">True if only calendars need to know.</param>
 internal sealed record ScheduleChanged(
-    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At, bool IsCorrection = false) : ActivityEvent;
+    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At, bool IsCorrection = false) : ActivityEvent
+{
+    /// <summary>True if people have to go somewhere else.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOtherPlace { get; init; }
+}
 
 /// <summary>Something differs for these participants, who get an e-mail or a call.</summary>
 internal sealed record ParticipantsNotified(
-    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason, DateTimeOffset At) : ActivityEvent;
+    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason, DateTimeOffset At) : ActivityEvent
+{
+    /// <summary>The days that differ; null in events of releases before 0.7.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ChangedDays? Days { get; init; }
+}
 
 /// <summary>An organiser has contacted a participant.</summary>
 internal sealed record ParticipantContacted(RegistrationId Registration, FollowUpKind Kind) : ActivityEvent;

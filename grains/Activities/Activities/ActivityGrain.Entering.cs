@@ -42,7 +42,7 @@ internal sealed partial class ActivityGrain
         Command command, OrganisationId centre, RegistrantDetails details, int party, DateOnly? day, CancellationToken cancellation)
     {
         var entered = await Enter(command, Journal.Durable.State.AdmissionFor(centre, details, party), cancellation);
-        if (entered is not { Succeeded: true, Value.Id: var id } || Journal.Durable.State.IsBetweenDays(Clock.Now()))
+        if (entered is not { Succeeded: true, Value.Id: var id } || Journal.Durable.State.Schedule.IsBetweenDays(Clock.Now()))
         {
             return entered;
         }

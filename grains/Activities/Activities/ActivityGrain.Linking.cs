@@ -102,7 +102,7 @@ internal sealed partial class ActivityGrain
         }
 
         var mayRead = who.LinkOf(command.By) == LinkKind.Own || ReadsParticipants(command.By);
-        var isToCome = Journal.Durable.State.Seats.Find(id)!.IsActive && Journal.Durable.State.NextStart(Clock.Now()) is not null;
+        var isToCome = Journal.Durable.State.Seats.Find(id)!.IsActive && Journal.Durable.State.Schedule.NextStart(Clock.Now()) is not null;
         var type = isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink;
         return
         [

@@ -12,10 +12,11 @@ internal sealed partial class ActivityGrain
     public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(Caller by, ActivityChange change, CancellationToken cancellation)
     {
         ForgetIfUnknown();
-        var surroundings = await CurrentSurroundings(cancellation);
+        var checks = await ChecksFor(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
         var activity = Journal.Durable.State;
-        var edit = activity.Change(by, basedOn: null, change, ActivityContext.Nothing with { Surroundings = surroundings }, Clock.Now());
-        return AffectedIn(activity.WithNotices(edit, by, surroundings, Clock.Now(), change.IsPlaceCorrection).Events);
+        var context = ActivityContext.Nothing with { Surroundings = checks.Surroundings };
+        var edit = activity.Change(by, basedOn: null, change, context, Clock.Now());
+        return AffectedIn(checks.Apply(activity, edit, Clock.Now()).Events);
     }
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
@@ -58,9 +59,17 @@ internal sealed partial class ActivityGrain
     {
         ForgetIfUnknown();
         var found = await registrants.ReachedBy(Id, new(Name: null, email, Phone: null, Note: null, ExternalId: null), cancellation);
-        foreach (var who in found.Where(it => Journal.Durable.State.Seats.Find(it.Registration) is { GetsNotices: true }))
+        RegistrationId[] signUps =
+        [
+            .. from who in found
+               let registration = Journal.Durable.State.Seats.Find(who.Registration)
+               where registration is { GetsNotices: true }
+               orderby registration.TakesPart descending, registration.Order
+               select registration.Id,
+        ];
+        if (signUps.Length > 0)
         {
-            await store.TryWrite(ParticipantMail.Resend(who.Registration, Clock.Now()), Clock.Now(), cancellation);
+            await store.TryWrite(ParticipantMail.Resend(signUps, Clock.Now()), Clock.Now(), cancellation);
         }
 
         SendMailSoon();

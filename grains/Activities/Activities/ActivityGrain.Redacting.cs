@@ -10,15 +10,18 @@ namespace NetworkBackend.Activities;
 /// <summary>The erasure of earlier texts.</summary>
 internal sealed partial class ActivityGrain
 {
-    public Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) => EraseEarlier(
-        command,
+    public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) => await EraseEarlier(
+        command, await ChecksFor(command.By, [], cancellation),
         it => (it.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal ? refusal : Decision.AlreadySo,
         reason, cancellation);
 
     private async Task<Outcome<ActivityView>> EraseEarlier(
-        Command command, Func<Activity, Decision<ActivityEvent>> decide, string reason, CancellationToken cancellation)
+        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, string reason,
+        CancellationToken cancellation)
     {
-        return await Shown(await RecordAndErase(command, decide, Plan, it => it.Revision, cancellation), command.By, cancellation);
+        var outcome = await RecordAndErase(
+            command, it => checks.Apply(it, decide(it), Clock.Now()), Plan, it => it.Revision, cancellation);
+        return await Shown(outcome, command.By, cancellation);
 
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {

@@ -12,7 +12,7 @@ internal sealed partial class ActivityGrain
     /// <summary>The registration that somebody has who signs up now; null if they have none.</summary>
     private async Task<FirstRegistration?> FirstOf(RegistrationId made, RegistrantDetails details, CancellationToken cancellation)
     {
-        var same = (await registrants.ReachedBy(Id, details, cancellation)).Where(it => it.Registration != made && IsSamePerson(it.Details!, details));
+        var same = (await registrants.ReachedBy(Id, details, cancellation)).Where(it => it.Registration != made && Contact.IsSamePerson(it.Details!, details));
         return await FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
     }
 
@@ -20,13 +20,6 @@ internal sealed partial class ActivityGrain
     private async Task<FirstRegistration?> FirstAmong(IEnumerable<RegistrationId> ofPerson, Caller by, CancellationToken cancellation) =>
         ofPerson.Select(Journal.Durable.State.Seats.First).FirstOrDefault(it => it is { State: not RegistrationState.Cancelled }) is { } first
             ? new(first.Id, ReadsParticipants(by) && !(await BeforeJoining(by, cancellation)).Contains(first.Id)) : null;
-
-    /// <summary>Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one address are the same.</summary>
-    private static bool IsSamePerson(RegistrantDetails one, RegistrantDetails other)
-    {
-        var (first, second) = (Contact.Words(one.Name), Contact.Words(other.Name));
-        return first.IsSubsetOf(second) || second.IsSubsetOf(first);
-    }
 
     /// <summary>A centre that joined later does not see what people wrote before.</summary>
     private static RegistrationView WithRepeats(RegistrationView first, ILookup<RegistrationId, RepeatedSignUp> repeats) =>

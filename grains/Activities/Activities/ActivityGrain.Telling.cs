@@ -20,14 +20,12 @@ internal sealed partial class ActivityGrain
         var message = WrittenText.Of("", written.Text.Trim());
         AppendExtras extras = new([message], ParticipantMail.Tell(With(RegistrationState.Registered, RegistrationState.Attended),
             ParticipantMail.MessageWith(message.Hash), Clock.Now()));
-        return await Shown(
-            command, it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now()).Unless(CommandTextFields.Message.Check(text)),
+        var outcome = await RecordChecked(
+            command, await ChecksFor(command.By, [], cancellation),
+            it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now()).Unless(CommandTextFields.Message.Check(text)),
             extras, cancellation);
+        return await Shown(outcome, command.By, cancellation);
     }
-
-    /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>
-    private AppendExtras Thanks() => Journal.Durable.State.Phase >= ActivityPhase.Held ? AppendExtras.None
-        : new([], ParticipantMail.Tell(With(RegistrationState.Attended), ParticipantMail.Thanks, Clock.Now()));
 
     private IEnumerable<RegistrationId> With(params RegistrationState[] states) =>
         Journal.Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State)).Select(it => it.Id);

@@ -45,9 +45,9 @@ internal sealed partial class ActivityGrain(
         var open = context.IsOfMember ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
         var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
         var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
-        var outcome = await UnlessClosed(
-            command, [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)],
-            Decide, cancellation);
+        OrganisationId[] named = [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)];
+        var checks = await ChecksFor(command.By, named, cancellation) with { OpenNetworks = open };
+        var outcome = await Organise(command, checks, Decide, cancellation);
         await alt.Announce(outcome.Succeeded);
         return outcome;
 
@@ -55,7 +55,7 @@ internal sealed partial class ActivityGrain(
         {
             var decision = none.Propose(command.By, activity, context, Clock.Now()).Unless(noHouse);
             decision = none.Inviting(decision, activity.InviteMembers, members);
-            return alt.AddTo(none.WithinNetwork(decision, command.By, open), Clock.Now());
+            return alt.AddTo(decision, Clock.Now());
         }
     }
 
@@ -101,77 +101,73 @@ internal sealed partial class ActivityGrain(
         }
 
         var context = await ContextFor(change.ProfileFrom(now), change.Organisers ?? [], change.Programme ?? [], cancellation);
-        context = context with { Surroundings = await CurrentSurroundings(cancellation) };
+        var partners = (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id);
+        var checks = await ChecksFor(command.By, [.. change.Organisers ?? [], .. partners], cancellation);
+        checks = checks with { IsPlaceCorrection = change.IsPlaceCorrection };
+        context = context with { Surroundings = checks.Surroundings };
         var noHouse = await MissingHouse(change.ProfileFrom(now)?.Location, cancellation);
         var members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation);
-        var open = await OpenNetworks(cancellation);
-        OrganisationId[] beginning = change.Then == ActivityStep.None ? [] : [.. Journal.Durable.State.Organisers];
-        var closed = await GrainFactory.ClosedAmong(
-            [.. beginning, .. change.Organisers ?? [], .. (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id)], command.By, cancellation);
         var picture = (change.ProfileFrom(now) ?? now)?.Picture;
         var alt = await AltTextChange.Find(GrainFactory, command.By, picture, change.PictureAlt, cancellation);
-        var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
-            : await Shown(command, Decide, AppendExtras.None, cancellation);
+        var outcome = change.ErasesEarlier ? await EraseEarlier(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation)
+            : await Organise(command, checks, Decide, cancellation);
         await alt.Announce(outcome.Succeeded);
         return outcome;
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
-            var decision = activity
-                .WithoutClosed(activity.Change(command.By, basedOn, change, context, Clock.Now()), [.. closed.Intersect(beginning)])
-                .UnlessClosed(closed, activity.Joining)
-                .Unless(noHouse);
+            var decision = activity.Change(command.By, basedOn, change, context, Clock.Now()).Unless(noHouse);
             decision = activity.Inviting(decision, change.InviteMembers, members);
-            decision = activity.WithinNetwork(decision, command.By, open);
-            decision = activity.WithNotices(decision, command.By, context.Surroundings, Clock.Now(), change.IsPlaceCorrection);
             return alt.AddTo(decision, Clock.Now());
         }
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        UnlessClosed(command, [centre], it => it.AsMember(it.Accept(command.By, centre), centre, Clock.Now()), cancellation);
+        Organise(command, it => it.AsMember(it.Accept(command.By, centre), centre, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> Acknowledge(Command command, OrganisationId centre, long revision, CancellationToken cancellation) =>
-        Shown(command, it => it.Acknowledge(command.By, centre, revision), AppendExtras.None, cancellation);
+        Organise(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
 
     public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
-        Shown(command, it => it.AddDate(command.By, time), AppendExtras.None, cancellation);
+        Organise(command, it => it.AddDate(command.By, time), cancellation);
 
     public Task<Outcome<ActivityView>> ChooseDate(Command command, DateTimeOffset starts, CancellationToken cancellation) =>
-        Shown(command, it => it.ChooseDate(command.By, starts, Clock.Now()), AppendExtras.None, cancellation);
+        Organise(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> AnswerDates(
         Command command, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting, CancellationToken cancellation) =>
-        Shown(command, it => it.AnswerDates(command.By, centre, suiting), AppendExtras.None, cancellation);
+        Organise(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
 
-    public async Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation)
-    {
-        var surroundings = await CurrentSurroundings(cancellation);
-        return await Shown(
-            command, it => it.WithNotices(it.AsMember(it.Leave(command.By, centre), centre, Clock.Now()), command.By, surroundings, Clock.Now()),
-            AppendExtras.None, cancellation);
-    }
+    public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
+        Organise(command, it => it.AsMember(it.Leave(command.By, centre), centre, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
-        Begin(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
+        Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation) =>
-        Begin(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
+        Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
 
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
-        Begin(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
+        Organise(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
+
+    public async Task<Outcome<ActivityView>> GoOn(Command command, DateOnly day, bool goesOn, CancellationToken cancellation)
+    {
+        var checks = await ChecksFor(command.By, [], cancellation);
+        return await Organise(
+            command, checks, it => it.GoOn(command.By, day, goesOn, checks.Surroundings, Clock.Now()), cancellation);
+    }
 
     public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
-        Shown(command, it => it.Hold(command.By, basedOn, Clock.Now()), Thanks(), cancellation);
+        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> HoldCounted(Command command, long? basedOn, HeadCount counted, CancellationToken cancellation) =>
-        Shown(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), Thanks(), cancellation);
+        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
 
     public Task<Outcome<ActivityView>> HoldAndAsk(Command command, long? basedOn, HeadCount? counted, CancellationToken cancellation) =>
-        Shown(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true), Thanks(), cancellation);
+        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true), cancellation);
 
     public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
-        Shown(command, it => it.Report(command.By, basedOn, Clock.Now()), AppendExtras.None, cancellation);
+        Organise(command, it => it.Report(command.By, basedOn, Clock.Now()), cancellation);
 
     public async Task<Outcome<ShapeOutcome>> Reshape(Command command, long? basedOn, ShapeChange change, bool isDryRun, CancellationToken cancellation)
     {
@@ -182,37 +178,31 @@ internal sealed partial class ActivityGrain(
         }
 
         var reason = WrittenText.Of("", written.Text.Trim());
-        var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Owner], command.By, cancellation);
-        var surroundings = await CurrentSurroundings(cancellation);
+        var checks = await ChecksFor(command.By, [], cancellation);
         var noHouse = await MissingHouse(change.Location, cancellation);
-        Decision<ActivityEvent> Decide(Activity activity)
-        {
-            var reshaped = activity.Reshape(command.By, basedOn, change with { Reason = reason.Body }, reason.Hash, Clock.Now(), surroundings)
-                .UnlessClosed(closed, activity.Joining)
-                .Unless(noHouse);
-            reshaped = activity.WithinNetwork(reshaped, command.By, open: []);
-            return activity.WithNotices(reshaped, command.By, surroundings, Clock.Now());
-        }
-
+        var was = Journal.Durable.State;
+        change = change with { Reason = reason.Body };
         if (isDryRun)
         {
-            var (before, decision) = (Journal.Durable.State, Decide(Journal.Durable.State));
-            return decision.Refusal is { } no ? no
-                : Outcome(before, decision.Events.Aggregate(before, (it, next) => it.With(next)), reason.Body, command.By, true)
-                    with { Affected = AffectedIn(decision.Events) };
+            var decision = checks.Apply(was, Decide(was), Clock.Now());
+            if (decision.Refusal is not null)
+            {
+                return decision.Refusal;
+            }
+
+            var preview = Outcome(was, was.With(decision.Events), reason.Body, command.By, isDryRun);
+            return preview with { Affected = AffectedIn(decision.Events) };
         }
 
-        var was = Journal.Durable.State;
-        var outcome = await Record(
-            command,
-            it =>
-            {
-                was = it;
-                return Decide(it);
-            },
-            AppendExtras.None with { Texts = [reason] }, cancellation);
+        var outcome = await RecordChecked(command, checks, Decide, AppendExtras.None with { Texts = [reason] }, cancellation);
         await DispatchSoon(outcome, cancellation);
         return outcome.Select(it => Outcome(outcome.Replayed ? it.State : was, it.State, reason.Body, command.By, false));
+
+        Decision<ActivityEvent> Decide(Activity activity)
+        {
+            was = activity;
+            return activity.Reshape(command.By, basedOn, change, reason.Hash, Clock.Now(), checks.Surroundings).Unless(noHouse);
+        }
     }
 
     protected override async Task HandleDue(CancellationToken cancellation)
@@ -264,31 +254,37 @@ internal sealed partial class ActivityGrain(
             isDryRun);
     }
 
-    private async Task<Outcome<ActivityView>> Shown(
-        Command command, Func<Activity, Decision<ActivityEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        await Shown(await Record(command, decide, extras, cancellation), command.By, cancellation);
+    /// <summary>The path of organisers' commands. Sign-ups have their own, which looks nothing up.</summary>
+    private async Task<Outcome<ActivityView>> Organise(
+        Command command, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation) =>
+        await Organise(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
+
+    private async Task<Outcome<ActivityView>> Organise(
+        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
+    {
+        var outcome = await RecordChecked(command, checks, decide, AppendExtras.None, cancellation);
+        return await Shown(outcome, command.By, cancellation);
+    }
+
+    private Task<Outcome<Versioned<Activity>>> RecordChecked(
+        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, AppendExtras extras,
+        CancellationToken cancellation) =>
+        Record(command, it => checks.Apply(it, decide(it), Clock.Now()), extras, cancellation);
+
+    /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
+    private async Task<CommandChecks> ChecksFor(Caller by, OrganisationId[] named, CancellationToken cancellation)
+    {
+        var activity = Journal.Durable.State;
+        OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
+        var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
+        return new(by, closed, await OpenNetworks(cancellation), await CurrentSurroundings(cancellation));
+    }
 
     private async Task<Outcome<ActivityView>> Shown(Outcome<Versioned<Activity>> outcome, Caller by, CancellationToken cancellation)
     {
         await DispatchSoon(outcome, cancellation);
         var reason = outcome.Succeeded ? await Reason(outcome.Value.State, cancellation) : null;
         return outcome.Select(it => ActivityViews.Of(Id, it.State, reason, by));
-    }
-
-    private async Task<Outcome<ActivityView>> UnlessClosed(
-        Command command, OrganisationId[] named, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
-    {
-        var closed = await GrainFactory.ClosedAmong(named, command.By, cancellation);
-        return await Shown(command, it => decide(it).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
-    }
-
-    /// <summary>Makes the activity public, or opens it. A closed owner cannot, and co-organisers that were closed meanwhile are left behind.</summary>
-    private async Task<Outcome<ActivityView>> Begin(Command command, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
-    {
-        var closed = await GrainFactory.ClosedAmong(Journal.Durable.State.Organisers, command.By, cancellation);
-        var open = await OpenNetworks(cancellation);
-        Decision<ActivityEvent> Decide(Activity activity) => activity.WithinNetwork(decide(activity), command.By, open);
-        return await Shown(command, it => it.WithoutClosed(Decide(it), closed).UnlessClosed(closed, it.Joining), AppendExtras.None, cancellation);
     }
 
     /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities.Access;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Consents;
@@ -9,11 +10,13 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Cancelled, postponed and unlisted activities, organisers and partners that left, and ended seats and links.</summary>
+/// <summary>Cancelled, postponed, moved and unlisted activities, organisers and partners that left, and ended seats and links.</summary>
 internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 {
     private const string Cancelled = "cancelled";
     private const string Postponed = "postponed";
+    private const string Moved = "moved";
+    private const string ClosingApplies = "closing-applies";
     private const string Unlisted = "unlisted";
     private const string OrganiserLeft = "organiser-left";
     private const string PartnerRemoved = "partner-removed";
@@ -44,6 +47,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. Removal.Lost(RemovedByNetwork, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
             .. Removal.OfList(NetworkRemoved, Networks(before.Facts), Networks(after.Facts)),
             .. CancelledDays(before.Facts, after.Facts),
+            .. Removal.When(Moved, wasInForce: false, HasMoved(change)),
+            .. Removal.OfList(ClosingApplies, OverruledDays(before), OverruledDays(after)),
             .. cancellations,
         ];
     }
@@ -56,10 +61,12 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         {
             Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
             Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
+            Moved => state.LoseSchedule(context.Now),
+            ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, Surroundings.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.LeaveAgain(new(removal.Subject), context.Now),
-            DayCancelled => state.CancelDayAgain(DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture), context.Now),
+            DayCancelled => state.CancelDayAgain(DayOf(removal), context.Now),
             NetworkRemoved when Networks(facts).Contains(removal.Subject) =>
                 Write(facts with { Profile = facts.Profile with { Network = null } }),
             RemovedByNetwork => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
@@ -74,6 +81,26 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 
     public OrganisationId? OwnerOfErased(Activity state, ImmutableArray<string> hashes, string id) =>
         state.Facts is { Profile.Title: "" } ? state.Owner : null;
+
+    /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
+    private static bool HasMoved(Transition<Activity, ActivityEvent> change)
+    {
+        var (before, after) = (change.Before, change.After);
+        if (!before.IsPublic || before.Revision == after.Revision)
+        {
+            return false;
+        }
+
+        var losesMode = before.Format != after.Format && after.Format != ActivityFormat.Hybrid;
+        var hasOtherPlace = change.Events.Any(
+            it => it is ActivityReshaped { HasOtherPlace: true } or ScheduleChanged { HasOtherPlace: true });
+        return losesMode || hasOtherPlace || after.Schedule.IsMovedFrom(before.Schedule);
+    }
+
+    private static DateOnly DayOf(Removal removal) => DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
+
+    private static IEnumerable<string> OverruledDays(Activity activity) =>
+        activity.Doubts.Overruled.Select(it => $"{it.Day:O}");
 
     /// <summary>Moving a day cancels nothing. Its new date is lost, so staff need the old one to move it again.</summary>
     private static IEnumerable<Removal> CancelledDays(ActivityFacts before, ActivityFacts after)

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Consents;
@@ -18,7 +19,8 @@ internal static class ActivityRows
     /// <summary>The kind of the label that names the centre in whose house it is.</summary>
     public const string HouseLabel = "house";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) => [Row(happened), .. Members(happened), .. Labels(happened)];
+    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) =>
+        [Row(happened), .. Members(happened), .. Doubts(happened), .. Labels(happened)];
 
     /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
     public static IEnumerable<Statement> Notices(AppliedEvent<Activity, ActivityEvent> happened)
@@ -33,9 +35,13 @@ internal static class ActivityRows
                 .Select(change => (change.Registration, Type(change))),
             _ => [],
         };
+        var difference = happened.Change is ParticipantsNotified { Days: { } days } notice
+            ? JournalJson.Write(new ScheduleDifference(notice.Aspects, days))
+            : null;
         return notices.Where(it => it.Type is not null).GroupBy(it => it.Id).Select(it => Statement.Of($"""
-            INSERT INTO registration_notice (activity, registration, seq, type, at, concealed)
-            VALUES ({happened.Id}, {it.Key.Value}, {EventPosition.OfThisEvent}, {it.Last().Type}, {happened.At}, {happened.After.Seats.Find(it.Key)!.IsConcealed})
+            INSERT INTO registration_notice (activity, registration, seq, type, at, concealed, difference)
+            VALUES ({happened.Id}, {it.Key.Value}, {EventPosition.OfThisEvent}, {it.Last().Type}, {happened.At}, {happened.After.Seats.Find(it.Key)!.IsConcealed},
+              {difference})
             """));
     }
 
@@ -109,6 +115,15 @@ internal static class ActivityRows
             .. of.HasUnreadRemoval ? new[] { (RemovalLabel, of.Owner.Value, dated) } : [],
             .. of.Unaware.Intersect(of.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
+    }
+
+    private static IEnumerable<Statement> Doubts(AppliedEvent<Activity, ActivityEvent> happened)
+    {
+        if (happened.Before.Doubts != happened.After.Doubts)
+        {
+            var doubts = JournalJson.Write(happened.After.Doubts);
+            yield return Statement.Of($"UPDATE activity_row SET doubts = {doubts} WHERE id = {happened.Id}");
+        }
     }
 
     private static IEnumerable<Statement> Members(AppliedEvent<Activity, ActivityEvent> happened) =>

@@ -47,6 +47,7 @@ internal static class ActivityViews
         SignUpCloses = PlannedDays.SignUpCloses(of.Facts),
         LastStart = PlannedDays.Starts(of.Facts).LastOrDefault(),
         History = of.History,
+        Doubts = of.Doubts,
     };
 
     public static RegistrationView Of(Versioned<Activity> of, Registration it, Registrant? who = null) => new(

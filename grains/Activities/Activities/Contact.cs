@@ -65,6 +65,13 @@ internal static class Contact
     /// <summary>The address or number in one form, however it was typed.</summary>
     public static string Normal(RegistrantDetails details) => details.Email is { } email ? Address(email) : Digits(details.Phone ?? "");
 
+    /// <summary>Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one address are the same.</summary>
+    public static bool IsSamePerson(RegistrantDetails one, RegistrantDetails other)
+    {
+        var (first, second) = (Words(one.Name), Words(other.Name));
+        return first.IsSubsetOf(second) || second.IsSubsetOf(first);
+    }
+
     private static string Sound(string word)
     {
         var sound = spellings.Aggregate(word, (it, one) => it.Replace(one.Written, one.Sound, StringComparison.Ordinal));

@@ -52,16 +52,16 @@ internal static class ParticipantMail
             """, some.Select(it => it.Value), type, now)),
     ];
 
-    /// <summary>Queues the link again. The first statement fails if that was done in the last 24 hours.</summary>
-    public static ImmutableArray<Statement> Resend(RegistrationId recipient, DateTimeOffset now) =>
+    /// <summary>Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.</summary>
+    public static ImmutableArray<Statement> Resend(RegistrationId[] signUps, DateTimeOffset now) =>
     [
-        Statement.Of(
+        .. signUps.Select(recipient => Statement.Of(
             $"""
             UPDATE registrant SET link_resent = {now}
             WHERE registration = {recipient.Value} AND (link_resent IS NULL OR link_resent <= {now.AddDays(-1)})
             """,
-            "mail.resent"),
-        Add(recipient, LostLink, now),
+            "mail.resent")),
+        Add(signUps[0], LostLink, now),
     ];
 
     /// <summary>Removes all messages to a participant.</summary>

@@ -134,6 +134,8 @@ internal static class ActivityOccurrences
             ActivityState.Postponed => occurrence.Cancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,
 
+            _ when view.Doubts.IsScheduleLost => occurrence.InDoubt(OccurrenceCause.ScheduleLost, reason: null),
+
             // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
             _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(OccurrenceCause.CalledOff, ofOffering.Reason),
             _ when activity is { Place.House: not null, Host: null } => occurrence.InDoubt(OccurrenceCause.CentreClosed, reason: null),
@@ -145,6 +147,11 @@ internal static class ActivityOccurrences
     /// <summary>An entry over many days is in doubt as long as the centre is closed on one of those that are left.</summary>
     private static Closing? ClosingOf(PlacedActivity activity, ActivityDay day, DateOnly today)
     {
+        if (activity.Host is not { } house || activity.View.Doubts.Overruled.Contains(new(house.Id, day.Day)))
+        {
+            return null;
+        }
+
         if (activity.Precision == TimePrecision.Exact && day.Ends - day.Starts < TimeSpan.FromDays(1))
         {
             return Closings.Of(activity.Host, day.Day, day.Starts, day.Ends);

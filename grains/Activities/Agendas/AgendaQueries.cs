@@ -79,10 +79,19 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
 
         var now = clock.GetUtcNow();
         var sources = await copy.Current(cancellation);
-        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed);
+        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed).ToArray();
+
+        // A lost date may be still to come, although the one that the restore brought back has passed.
+        var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
+            .SelectMany(it => ActivityOccurrences.Of(it, now))
+            .Where(it => it.State == OccurrenceState.RingFirst)
+            .Where(it => it.Ends > now || it.Cause == OccurrenceCause.ScheduleLost);
         return new(
             [.. own.Where(it => it.Ends > now && it.IsUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
-            [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)]);
+            [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)])
+        {
+            InDoubt = [.. inDoubt.DistinctBy(it => it.Activity!.Id)],
+        };
     }
 
     public async Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation)

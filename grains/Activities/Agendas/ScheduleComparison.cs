@@ -5,7 +5,28 @@ namespace NetworkBackend.Agendas;
 /// <summary>Says what differs in an activity's coming occurrences. Both sides have the same moment, so the clock changes nothing.</summary>
 internal static class ScheduleComparison
 {
-    public static ScheduleAspects Of(PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection = false)
+    public static ScheduleDifference Of(
+        PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection = false) =>
+        new(Aspects(before, after, now, isPlaceCorrection), Days(Coming(before, now), Coming(after, now)));
+
+    private static ChangedDays Days(Occurrence[] earlier, Occurrence[] later)
+    {
+        var changed = earlier.ExceptBy(later.Select(TimeAndState), TimeAndState).ToArray();
+        var added = later.ExceptBy(earlier.Select(Time), Time).ToArray();
+        var named = later.Length > earlier.Length ? changed.Concat(added) : changed;
+        return new(
+            [.. named.Select(it => it.Day).Distinct().Order()],
+            [.. added.Select(it => it.Starts)],
+            AreAll: changed.Length == earlier.Length);
+
+        static (DateTimeOffset, DateTimeOffset) Time(Occurrence day) => (day.Starts, day.Ends);
+
+        static (DateTimeOffset, DateTimeOffset, OccurrenceState) TimeAndState(Occurrence day) =>
+            (day.Starts, day.Ends, day.State);
+    }
+
+    private static ScheduleAspects Aspects(
+        PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection)
     {
         var earlier = Coming(before, now);
         var later = Coming(after, now);

@@ -53,7 +53,8 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         "role-removed" or "consent-ended" or "invitation-ended" or "organiser-left" or "partner-removed" or "party-left"
             or "lead-handed-over" or "signature-withdrawn" or "succeeded-by" => await NameOf(new(step.Parts[0]), cancellation),
         "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
-        "days-closed" or "day-cancelled" => string.Join(" – ", step.Parts.Distinct().Select(it => Day(it, say))),
+        "days-closed" or "day-cancelled" or "closing-applies" =>
+            string.Join(" – ", step.Parts.Distinct().Select(it => Day(it, say))),
         "delayed" => MailDates.Time(step.TimeAt(0), say),
         "words-removed" => RestoreWording.Field(step.Subject, say),
         _ => null,

@@ -58,9 +58,13 @@ internal static class StepWording
             say["Underskrifter som er trukket", "Underskrifter som er trekte", "Withdrawn signatures"],
         "cancelled" => say["Avlyste aktiviteter", "Avlyste aktivitetar", "Cancelled activities"],
         "postponed" => say["Utsatte aktiviteter", "Utsette aktivitetar", "Postponed activities"],
+        "moved" => say[
+            "Aktiviteter som trenger tid og sted på nytt",
+            "Aktivitetar som treng tid og stad på nytt",
+            "Activities whose time and place must be entered again"],
         "unlisted" =>
             say["Aktiviteter som er tatt av listene", "Aktivitetar som er tekne av listene", "Unlisted activities"],
-        "days-closed" or "day-cancelled" =>
+        "days-closed" or "day-cancelled" or "closing-applies" =>
             say["Stengte og avlyste dager", "Stengde og avlyste dagar", "Closed and cancelled days"],
         "organiser-left" or "partner-removed" => say[
             "Arrangører og partnere som gikk ut",

@@ -7,8 +7,10 @@ namespace NetworkBackend.Attention;
 /// <summary>Dates in e-mails, in Norwegian local time. English names the month, because its readers disagree on what 3/4 is.</summary>
 internal static class MailDates
 {
-    public static string Day(DateTimeOffset at, Phrases say) =>
-        Oslo.DayOf(at).ToString(say["d.M.yyyy", "d MMMM yyyy"], CultureInfo.InvariantCulture);
+    public static string Day(DateTimeOffset at, Phrases say) => Day(Oslo.DayOf(at), say);
+
+    public static string Day(DateOnly day, Phrases say) =>
+        day.ToString(say["d.M.yyyy", "d MMMM yyyy"], CultureInfo.InvariantCulture);
 
     public static string Time(DateTimeOffset at, Phrases say) =>
         $"{Day(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";

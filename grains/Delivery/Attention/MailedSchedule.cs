@@ -13,6 +13,15 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
 {
     public ActivityView Activity => Days[0].Activity!;
 
+    /// <summary>The changes of which no e-mail has told the recipient yet.</summary>
+    public ScheduleDifference Untold { get; init; } = ScheduleDifference.None;
+
+    public bool IsHalted => Activity.State is ActivityState.Cancelled or ActivityState.Postponed;
+
+    /// <summary>The days that are not over. People can still be waiting for postponed days that have passed.</summary>
+    public ImmutableArray<Occurrence> Remaining =>
+        [.. Days.Where(it => it.Ends > Now || (it.IsCancelled && Days[^1].Ends <= Now)).DefaultIfEmpty(Days[^1])];
+
     /// <summary>The next day that has not begun, or else the last one.</summary>
     public Occurrence Next => Days.FirstOrDefault(it => it.Starts > Now) ?? Days[^1];
 
@@ -45,6 +54,8 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
         OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],
         OccurrenceCause.ShorterHours =>
             say["Huset har andre åpningstider.", "Huset har andre opningstider.", "The building has different opening hours."],
+        OccurrenceCause.ScheduleLost =>
+            say["Tid og sted kan være endret.", "Tid og stad kan vere endra.", "The time and place may have changed."],
         _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
     };
 }

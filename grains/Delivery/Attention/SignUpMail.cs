@@ -14,8 +14,13 @@ internal static class SignUpMail
     /// <summary>The type of the message that offers a seat.</summary>
     public const string Offered = "registration.offered";
 
+    /// <summary>The type of the message that a sign-up has ended.</summary>
+    public const string Cancelled = "registration.cancelled";
+
+    /// <summary>Takes its place if the same person has another sign-up with the same mailbox, and is about that.</summary>
+    public const string DuplicateEnded = "registration.duplicate_ended";
+
     private const string Seated = "registration.seated";
-    private const string Cancelled = "registration.cancelled";
 
     /// <summary>False if the message would say what no longer holds, or comes after the activity.</summary>
     public static bool IsTrue(string type, MailedSchedule schedule, RegistrationView registration)
@@ -71,13 +76,32 @@ internal static class SignUpMail
         var what = $"{say["avtale", "appointment"]} {time}".TrimEnd();
         var appointment = registration.Mode == AttendanceMode.Digital ? $"{what}, {online}" : what;
         var subject = news is null ? $"A{appointment[1..]}" : $"{news}: {appointment}";
-        var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
+        if (type is Reshaped or SignedUp && ChangeHeadline.Of(schedule, say) is { } headline)
+        {
+            (subject, lead) = headline;
+        }
+
         string[] text =
         [
-            lead, $"{site}/pamelding/{activity.Id}/{code}{query}", "", .. Facts(type, schedule, registration, time, place, say),
+            lead, Link(site, activity.Id, code, say), "", .. Facts(type, schedule, registration, time, place, say),
             .. message is null ? [] : new[] { $"\n{FromOrganisers(say)}\n{message}" }, "",
         ];
         return (subject, string.Join('\n', text));
+    }
+
+    /// <summary>The paragraph with the link of a further sign-up of the same mailbox.</summary>
+    public static string FurtherLink(string site, ActivityId activity, string code, RegistrationState state, Phrases say)
+    {
+        var label = state == RegistrationState.Cancelled
+            ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]
+            : say["En påmelding til", "Ei påmelding til", "Another sign-up"];
+        return $"\n{label}:\n{Link(site, activity, code, say)}\n";
+    }
+
+    private static string Link(string site, ActivityId activity, string code, Phrases say)
+    {
+        var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
+        return $"{site}/pamelding/{activity}/{code}{query}";
     }
 
     private static string FromOrganisers(Phrases say) =>
@@ -137,6 +161,10 @@ internal static class SignUpMail
                 "Det er ein ledig plass til deg. Sei ja eller nei her:",
                 "A seat is free for you. Say yes or no here:"]),
             (Seated, _) => (say["Du har plass", "You have a seat"], say["Du har fått plass:", "You have been given a seat:"]),
+            (DuplicateEnded, _) => (say["Fortsatt påmeldt", "Framleis påmeld", "Still signed up"], say[
+                "Du var påmeldt flere ganger, og én påmelding er avsluttet. Denne gjelder fortsatt:",
+                "Du var påmeld fleire gonger, og éi påmelding er avslutta. Denne gjeld framleis:",
+                "You had signed up more than once, and one sign-up has ended. This one still applies:"]),
             (Cancelled, _) => (say["Avsluttet", "Avslutta", "Ended"], say[
                 "Påmeldingen din er avsluttet:",
                 "Påmeldinga di er avslutta:",
@@ -157,7 +185,7 @@ internal static class SignUpMail
         string type, MailedSchedule schedule, RegistrationView registration, string? time, string? place, Phrases say)
     {
         var activity = schedule.Activity;
-        var isHalted = activity.State is ActivityState.Cancelled or ActivityState.Postponed;
+        var isHalted = schedule.IsHalted;
         if (registration.OfferExpires is { } answer)
         {
             yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Time(answer, say)}.";
@@ -178,10 +206,19 @@ internal static class SignUpMail
             yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Time(choose, say)}.";
         }
 
-        if (time is not null)
+        if (!isHalted && schedule.Untold.Aspects != ScheduleAspects.None)
+        {
+            yield return say["Dette gjelder nå:", "Dette gjeld no:", "This applies now:"];
+        }
+
+        if (time is not null && isHalted)
         {
             var outdated = say["Tiden som ikke gjelder lenger", "Tida som ikkje gjeld lenger", "The time that no longer applies"];
-            yield return $"{(isHalted ? outdated : say["Tid", "Time"])}: {time}";
+            yield return $"{outdated}: {string.Join(", ", schedule.Remaining.Select(it => MailDates.Time(it.Starts, say)))}";
+        }
+        else if (time is not null)
+        {
+            yield return $"{say["Tid", "Time"]}: {time}";
         }
 
         if (place is not null)

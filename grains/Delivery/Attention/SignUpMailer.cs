@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 
@@ -92,17 +93,11 @@ internal sealed class SignUpMailer(
             return WrittenMail.Unneeded;
         }
 
-        var code = registrants.Links.CurrentCode(who, who.Links.Mailed);
-        if (registrants.Links.Activate(who, who.Links.Mailed) is { Length: > 0 } activation)
-        {
-            await store.Write([.. activation], clock.Now(), cancellation);
-        }
-
         var days = await grains.AgendaQueries.OfActivity(of, cancellation);
         var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
         if (schedule is null
-            || (await grains.Activity(of).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is not [var registration, ..]
-            || !SignUpMail.IsTrue(mail.Type, schedule, registration)
+            || await Open(of, who, cancellation) is not { } signUp
+            || !SignUpMail.IsTrue(mail.Type, schedule, signUp.Registration)
             || (mail.Type == ParticipantMail.SignedUp && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)))
         {
             return WrittenMail.Unneeded;
@@ -115,11 +110,97 @@ internal sealed class SignUpMailer(
             return WrittenMail.Unneeded;
         }
 
-        var (subject, text) = SignUpMail.Of(mail.Type, schedule, registration, code, post.Site, message, who.Language);
+        var (untold, told) = await Untold(mail, cancellation);
+        var (subject, text) = await Compose(mail.Type, schedule with { Untold = untold }, signUp, message, cancellation);
+
+        // With each message comes the private link, which is what the first one is for.
+        var confirmed = Statement.Of(
+            $"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}");
         return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
         {
-            // With each message comes the private link, which is what the first one is for.
-            WhenArrived = [Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}")],
+            WhenArrived = [confirmed, .. told],
         };
     }
+
+    /// <summary>Other sign-ups are mentioned only to a mailbox that gets their e-mail anyway.</summary>
+    private async Task<(string Subject, string Text)> Compose(
+        string type, MailedSchedule schedule, MailedSignUp signUp, string? message, CancellationToken cancellation)
+    {
+        var activity = schedule.Activity;
+        var who = signUp.Who;
+        if (type == SignUpMail.Cancelled && !schedule.IsHalted)
+        {
+            var remaining = (await OthersOfMailbox(activity.Id, who, cancellation))
+                .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
+                .FirstOrDefault(it => Contact.IsSamePerson(it.Who.Details!, who.Details!));
+            if (remaining is not null)
+            {
+                type = SignUpMail.DuplicateEnded;
+                signUp = remaining;
+            }
+        }
+
+        var (subject, text) = SignUpMail.Of(type, schedule, signUp.Registration, signUp.Code, post.Site, message, who.Language);
+        var further = type == ParticipantMail.LostLink ? await OthersOfMailbox(activity.Id, who, cancellation) : [];
+        var links =
+            from other in further
+            where !other.Registration.IsMuted
+            let language = other.Who.Language ?? activity.Profile.Language
+            select SignUpMail.FurtherLink(post.Site, activity.Id, other.Code, other.Registration.State, new(language));
+        return (subject, text + string.Concat(links));
+    }
+
+    private async Task<List<MailedSignUp>> OthersOfMailbox(ActivityId activity, Registrant who, CancellationToken cancellation)
+    {
+        List<MailedSignUp> others = [];
+        foreach (var other in await registrants.ReachedBy(activity, who.Details!, cancellation))
+        {
+            if (other.Registration != who.Registration && await Open(activity, other, cancellation) is { } signUp)
+            {
+                others.Add(signUp);
+            }
+        }
+
+        return others;
+    }
+
+    /// <summary>Reads a registration with the link that its e-mails have, and makes that link work.</summary>
+    private async Task<MailedSignUp?> Open(ActivityId activity, Registrant who, CancellationToken cancellation)
+    {
+        var code = registrants.Links.CurrentCode(who, who.Links.Mailed);
+        if (registrants.Links.Activate(who, who.Links.Mailed) is { Length: > 0 } activation)
+        {
+            await store.Write([.. activation], clock.Now(), cancellation);
+        }
+
+        var own = await grains.Activity(activity).OwnRegistrations(PrivateLink.Of(code), cancellation);
+        return own is { Succeeded: true, Value: [var registration, ..] } ? new(who, registration, code) : null;
+    }
+
+    /// <summary>
+    /// All changes that a message stands for, because a later one replaces it in the queue, and what marks them as told.
+    /// </summary>
+    private async Task<(ScheduleDifference Untold, Statement[] Told)> Untold(QueuedMail mail, CancellationToken cancellation)
+    {
+        var notices = mail.Type != ParticipantMail.Reshaped ? [] : await readModel.Query(
+            $"""
+            SELECT n.seq AS seq, n.difference AS difference
+            FROM registrant r JOIN registration_notice n ON n.registration = r.registration
+            WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
+              AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
+            ORDER BY n.seq
+            """,
+            row => (Seq: row.Long("seq"), Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))),
+            cancellation);
+        if (notices.IsEmpty)
+        {
+            return (ScheduleDifference.None, []);
+        }
+
+        var untold = notices.Aggregate(ScheduleDifference.None, (all, notice) => all.Then(notice.Difference));
+        var told = Statement.Of($"UPDATE registrant SET told_seq = {notices[^1].Seq} WHERE registration = {mail.Recipient}");
+        return (untold, [told]);
+    }
+
+    private sealed record MailedSignUp(Registrant Who, RegistrationView Registration, string Code);
 }

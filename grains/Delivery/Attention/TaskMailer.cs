@@ -113,7 +113,11 @@ internal sealed partial class TaskMailer(
     private static WaitingTask[] NewTo(Reader reader, ImmutableArray<WaitingTask> waiting)
     {
         string[] known = [.. NameColumn.Read(reader.Told), .. NameColumn.Read(reader.Seen)];
-        return [.. waiting.Where(it => !known.Contains(it.Name) && it.Type != WaitingTypes.Corrected)];
+
+        // Staff have caused an activity's "ring first" themselves, or have another task that tells of its cause.
+        var mailed = waiting.Where(
+            it => it is not ({ Type: WaitingTypes.Corrected } or { Type: WaitingTypes.RingFirst, Activity: not null }));
+        return [.. mailed.Where(it => !known.Contains(it.Name))];
     }
 
     /// <summary>Completed tasks are dropped from the record, so that they cause a new notification if they return.</summary>

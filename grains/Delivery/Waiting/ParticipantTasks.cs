@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
@@ -29,8 +30,22 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
             tasks.Add(new(WaitingTypes.Unclear, "Det som står på programmet") { EnglishTitle = "What you have coming up" });
         }
 
-        return tasks;
+        return tasks.Concat(unclear.InDoubt.Select(RingFirst));
     }
+
+    /// <summary>A closing can be months ahead. With other causes, people do not know where to go.</summary>
+    private static WaitingTask RingFirst(Occurrence day)
+    {
+        var activity = day.Activity!;
+        var isClosing = day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
+        return TaskOf(WaitingTypes.RingFirst, activity, isClosing ? day.Starts : activity.Changed);
+    }
+
+    private static WaitingTask TaskOf(string type, ActivityView activity, DateTimeOffset? deadline) =>
+        new(type, activity.Profile.Title, deadline, Activity: activity.Id)
+        {
+            EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
+        };
 
     private async Task<IEnumerable<WaitingTask>> Of(ActivityId id, Caller editor, CancellationToken cancellation)
     {
@@ -43,9 +58,8 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
         var starts = activity.Programme.Select(it => (DateTimeOffset?)it.Starts).Concat([activity.Starts, activity.MovedFrom]);
         var deadline = starts.Where(it => it > clock.GetUtcNow()).Min();
         var types = open.Select(it => it.Kind == FollowUpKind.Change ? WaitingTypes.Untold : WaitingTypes.Duplicate).Distinct();
-        return types.Select(type => new WaitingTask(type, activity.Profile.Title, deadline, Activity: id)
-        {
-            EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
-        });
+
+        // A call about a change is due at once, because people make plans and travel.
+        return types.Select(type => TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : deadline));
     }
 }

@@ -198,7 +198,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var all = await Task.WhenAll(unheard.Select(it => GrainFactory.Activity(it).Get(staff, cancellation)));
         return from it in all.Select(it => it.Value).OfType<ActivityView>()
                where it.Organisers.Any(one => one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted)
-               select new WaitingTask(WaitingTypes.Unheard, it.Profile.Title, it.Starts, Activity: it.Id) { EnglishTitle = InEnglish(it.Profile) };
+               select new WaitingTask(WaitingTypes.Unheard, it.Profile.Title, it.Changed, Activity: it.Id) { EnglishTitle = InEnglish(it.Profile) };
     }
 
     /// <summary>Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on the waiting list.</summary>

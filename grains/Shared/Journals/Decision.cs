@@ -11,7 +11,7 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
 
     /// <summary>
     /// Statements on data outside the event log; null for none. They are written also without events, unless the command
-    /// has <see cref="AppendExtras.RememberNothing"/>. <see cref="Then"/> keeps only those of the first decision.
+    /// has <see cref="AppendExtras.RememberNothing"/>.
     /// </summary>
     public ImmutableArray<Statement>? Personal { get; init; }
 
@@ -32,7 +32,13 @@ internal readonly record struct Decision<TEvent>(ImmutableArray<TEvent> Events, 
         }
 
         var second = next(Events);
-        return second.Refusal is null ? this with { Events = Events.AddRange(second.Events) } : second;
+        if (second.Refusal is not null)
+        {
+            return second;
+        }
+
+        var statements = Personal?.AddRange(second.Personal ?? []) ?? second.Personal;
+        return this with { Events = Events.AddRange(second.Events), Personal = statements };
     }
 
     /// <summary>Adds a reason to refuse. The decision's own comes first, because it says whether the caller may ask at all.</summary>

@@ -113,6 +113,54 @@ public class MovingAnActivity(RunningGateway gateway)
         Assert.DoesNotContain(Changed, owner.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task takes_the_last_day_for_signing_up_along_and_the_desk_refuses_a_past_one()
+    {
+        var centre = await gateway.Centre();
+        using var organiser = await Visitor.For(gateway, centre);
+        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
+        await organiser.Press(
+            "Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("frist", "2020-01-10"));
+        Assert.Contains("Siste dag for påmelding har vært", organiser.Text, StringComparison.Ordinal);
+        await organiser.Press("Publiser, og åpne påmeldingen", ("frist", "2099-01-10"));
+        var path = organiser.Address.Split('?')[0];
+
+        await organiser.Open($"{path}/endre");
+        await organiser.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
+        Assert.Contains("12. januar 2099", organiser.Text, StringComparison.Ordinal);
+
+        var activity = $"/v1/activities/{path.Split('/')[^1]}";
+        (await gateway.Operator.Patch(activity, new { signUpUntil = "2020-01-10" }, ("If-Match", "*"))).IsStatus(200);
+        await organiser.Open(path);
+        Assert.Contains("Påmeldingen er stengt", organiser.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task leaves_visitors_the_number_of_its_owner_under_that_name()
+    {
+        var other = await gateway.Centre();
+        var owner = await gateway.Centre();
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner, organisers = new[] { other }, kind = "seminar", title = "Fagdag", format = "physical",
+            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
+        });
+        var id = created.IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{id}/organisers/{other}/accept", null)).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
+
+        // Another organiser stands in while the owner has no number.
+        foreach (var (centre, telephone) in new[] { (other, "400 00 001"), (owner, "400 00 002") })
+        {
+            var saved = await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { telephone } }, ("If-Match", "*"));
+            await visitor.Open($"/aktiviteter/{id}");
+
+            var button = visitor.Page.QuerySelector(".buttons a[href^='tel:']")!;
+            Assert.Equal($"Ring {saved.IsStatus(200).Text("name")}: {telephone}", button.TextContent);
+        }
+    }
+
     /// <summary>It may still say no, and nothing else.</summary>
     [Fact]
     public async Task is_for_those_who_organise_it()

@@ -65,7 +65,7 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
         new("activityPage", "GET", "/desk/{organisation}/aktiviteter/{id}", Role.Reader, Show),
         new("saveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}", Role.Editor, Save) { Buttons = ["apne", "bekreft"] },
         new("moveActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/trinn", Role.Editor, With(Find, Move))
-            { Publishes = ProceedingsPages.PublicWithReport, Buttons = ["apne", "bekreft", "holdt", "rapport"] },
+            { Publishes = ProceedingsPages.PublicWithReport, Buttons = ["apne", "bekreft", "holdt", "rapport", "likevel", "angre"] },
         new("startAgain", "POST", "/desk/{organisation}/aktiviteter/{id}/igjen", Role.Editor, With(Find, StartAgain)),
         new("changeDates", "POST", "/desk/{organisation}/aktiviteter/{id}/datoer", Role.Editor, With(Find, ChangeDates))
             { Buttons = ["ny", "svar"] },
@@ -116,7 +116,13 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
             return DeskWords.Unreadable(wrong is null ? request.At.Words.PublishedMeanwhile : request.At.Words.ProgrammeLine(wrong));
         }
 
-        if (request.Line("frist").Length > 0 && HoursForm.Day(request.Line("frist")) is null)
+        var lastDay = HoursForm.Day(request.Line("frist"));
+        if (lastDay < request.At.Site.Today && lastDay != activity?.SignUpUntil)
+        {
+            return DeskWords.Unreadable(request.At.Words.SignUpDayHasPassed);
+        }
+
+        if (request.Line("frist").Length > 0 && lastDay is null)
         {
             return DeskWords.Unreadable(request.At.Words.NoSuchDay);
         }
@@ -204,13 +210,15 @@ internal sealed class ActivityEditPages(IGrainFactory grains, PageRenderer rende
     private static ActivityStep StepIn(DeskRequest request) =>
         request.Button switch { "apne" => ActivityStep.Open, "bekreft" => ActivityStep.Confirm, _ => default };
 
-    /// <summary>Confirms the activity, opens registration, records that it was held, or publishes its report.</summary>
+    /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
     private async Task<DeskResponse> Move(DeskRequest it, ActivityView activity, CancellationToken cancellation)
     {
         var grain = grains.Activity(activity.Id);
         var moved = it.Button switch
         {
             "holdt" => await grain.HoldAndAsk(it.Command(), basedOn: null, counted: null, cancellation),
+            "likevel" or "angre" when HoursForm.Day(it.Line("dag")) is { } day =>
+                await grain.GoOn(it.Command(), day, goesOn: it.Button == "likevel", cancellation),
             "rapport" => await grain.Report(it.Command(), null, cancellation),
             "apne" or "bekreft" => await grain.Change(it.Command(), null, ActivityChange.None with { Then = StepIn(it) }, cancellation),
             _ => it.At.Words.UnknownButton,

@@ -39,6 +39,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Påmeld to gonger? Snakk med personen før de melder av",
             "Signed up twice? Talk to them before you cancel either"),
         new(
+            "agenda.ring_first",
+            "Folk blir bedt om å ringe først. Si hva som gjelder",
+            "Folk blir bedne om å ringje først. Sei kva som gjeld",
+            "People are asked to ring first. Say what applies"),
+        new(
             "agenda.unclear",
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",

@@ -159,8 +159,9 @@ internal static class ActivityWords
         public string TitleOfList(ActivityState state) =>
             state is ActivityState.Held or ActivityState.Reported ? words["Hvem kom?", "Kven kom?", "Who came?"] : words.WhoComes;
 
-        public string StateOf(ActivityState state) => state switch
+        public string StateOf(ActivityView activity, DateTimeOffset now) => activity.State switch
         {
+            ActivityState.Open or ActivityState.Full when !activity.TakesSignUps(now) => words.SignUpHasClosed,
             ActivityState.Proposed => words["Utkast", "Utkast", "Draft"],
             ActivityState.Confirmed => words["Publisert", "Publisert", "Published"],
             ActivityState.Open => words["Åpen for påmelding", "Open for påmelding", "Open for sign-up"],

@@ -86,18 +86,22 @@ internal static class NotifyingWords
         public string MoveTo => words["Flytt til", "Flytt til", "Move to"];
         public string DropThisDay => words["Avlys denne dagen", "Avlys denne dagen", "Cancel this day"];
 
+        public string DueAtOnce => words["Med en gang", "Med ein gong", "At once"];
+        public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];
+        public string SignUpDayHasPassed => words[
+            "Siste dag for påmelding har vært. Se på årstallet, og velg i dag eller senere.",
+            "Siste dag for påmelding har vore. Sjå på årstalet, og vel i dag eller seinare.",
+            "The last day for signing up has passed. Check the year, and choose today or later."];
+        public string EnterScheduleAgain => words[
+            "Legg inn tid og sted på nytt",
+            "Legg inn tid og stad på nytt",
+            "Enter the time and place again"];
+        public string ScheduleWasLost => words[
+            "En endring gikk tapt ved en teknisk feil. Skriv både tid og sted, også det som er som før.",
+            "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
+            "A change was lost in a technical fault. Enter both the time and the place, even if one is as before."];
+
         /// <summary>What has changed, e.g. "tid, sted".</summary>
-        public string Of(ScheduleAspects aspects)
-        {
-            (ScheduleAspects Aspect, string Word)[] all =
-            [
-                (ScheduleAspects.Time, words["tid", "tid", "the time"]),
-                (ScheduleAspects.Place, words["sted", "stad", "the place"]),
-                (ScheduleAspects.Format, words["om det er på nett", "om det er på nett", "whether it is online"]),
-                (ScheduleAspects.State, words["om det blir noe av", "om det blir noko av", "whether it takes place"]),
-                (ScheduleAspects.Seat, words["plassen", "plassen", "the seat"]),
-            ];
-            return string.Join(", ", all.Where(it => aspects.HasFlag(it.Aspect)).Select(it => it.Word));
-        }
+        public string Of(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
     }
 }

@@ -44,6 +44,12 @@ internal static class ShapeForm
             Place = IsChanged(request, "sted") ? request.Line("sted", ActivityProfileLimits.Place) : null,
             Location = IsChanged(request, LocationField.Name) ? LocationField.In(request) : null,
         };
+        if (activity.Doubts.IsScheduleLost && change is { Location.Centre: not null, Place: null })
+        {
+            // The form showed no room, so the one from before the restore is not meant.
+            change = change with { Place = "" };
+        }
+
         return change switch
         {
             { Starts: null, Ends: null, Days.IsEmpty: true } when isMoved => DeskWords.Unreadable(request.At.Words.SayWhen),

@@ -25,9 +25,9 @@ internal static class ClosingWords
         public string GoesOnInClosedCentre => words[
             "Går likevel som planlagt.", "Går likevel som planlagt.", "Goes ahead as planned."];
         public string ActivitiesStay => words[
-            "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten hvis du vil avlyse eller flytte den.",
-            "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten om du vil avlyse eller flytte han.",
-            "Activities are not cancelled automatically, because those who signed up must be told. Open the activity to cancel or move it."];
+            "Aktiviteter blir ikke avlyst av seg selv, for de påmeldte må få beskjed. Åpne aktiviteten for å avlyse, flytte eller holde den likevel.",
+            "Aktivitetar blir ikkje avlyste av seg sjølv, for dei påmelde må få beskjed. Opne aktiviteten for å avlyse, flytte eller halde han likevel.",
+            "Activities are not cancelled automatically, because those who signed up must be told. Open the activity to cancel it, move it or go ahead."];
         public string SiteSays => words["Nettsiden sier", "Nettsida seier", "The site says"];
         public string AsPlanned => words["Står som planlagt.", "Står som planlagt.", "Shown as planned."];
         public string BackToHours => words[

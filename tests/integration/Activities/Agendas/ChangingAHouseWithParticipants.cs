@@ -92,6 +92,27 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         Assert.Contains("Nyveien 5", await gateway.Behind(link), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task gives_the_owner_a_task_until_it_says_that_the_day_takes_place()
+    {
+        var centre = await House();
+        var link = await SignUp(centre, centre);
+        using var staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/apningstider");
+        await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
+        await staff.Press(Tell);
+        await staff.Follow("Malekurs");
+
+        foreach (var (button, isClosed) in new[] { ("Det går likevel", false), ("Angre", true) })
+        {
+            await staff.Press(button);
+
+            var tasks = (await gateway.Operator.Get($"/v1/centres/{centre}/waiting")).Items;
+            Assert.Equal(isClosed, tasks.Any(it => it.GetProperty("type").GetString() == "agenda.ring_first"));
+            Assert.Equal(isClosed, (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal));
+        }
+    }
+
     /// <summary>It meets twice on Tuesdays, and the course gives seats to the first time.</summary>
     private async Task<string> Offering(string owner)
     {

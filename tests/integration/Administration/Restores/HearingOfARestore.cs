@@ -30,7 +30,7 @@ public class HearingOfARestore
         await server.Do("PATCH", course, new { title = "Kurs", eraseEarlier = true });
         var lost = await server.Do("PATCH", offering, new { price = "30 kroner" });
         await server.Do("PATCH", mistyped, new { email = "rett@example.org" });
-        await server.Do("POST", $"{tomorrow}/shape", new { to = "digital", reason = "Snø" });
+        await server.Do("POST", $"{tomorrow}/shape", new { to = "hybrid", reason = "Snø" });
         string[] calendars = [$"/calendars/centres/{owner}.ics", "/calendars/agenda.ics"];
         var sequences = await Task.WhenAll(calendars.Select(it => Sequences(server, it)));
 

@@ -1,5 +1,6 @@
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
+using NetworkBackend.Attention;
 using static NetworkBackend.Tests.Activities.Example;
 
 namespace NetworkBackend.Tests.Activities;
@@ -109,6 +110,111 @@ public class RunningACourse
     [Fact]
     public void takes_no_seat_from_those_who_attend() => Assert.Equal(
         "shape.attended", Word(course.After(it => it.Attend(Editor(Sagatun), Id(2), Starts)).Reshape(To(ActivityShape.Physical, 1), monday)));
+
+    [Theory, InlineData(0, false), InlineData(20, false), InlineData(21, true)]
+    public void is_held_only_once_its_last_day_has_begun(int today, bool isHeld)
+    {
+        var now = Starts.AddDays(today);
+        CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], Surroundings.None);
+
+        var decision = checks.Apply(course, course.Hold(checks.By, null, now, new(9, null), asksParticipants: true), now);
+
+        var after = course.After(decision);
+        Assert.Equal(isHeld, after.State == ActivityState.Held);
+        Assert.Equal(isHeld, after.AsksParticipants);
+        Assert.Equal(isHeld, decision.Personal is { IsEmpty: false });
+        Assert.Equal(9, after.Counted!.Physical);
+        Assert.Equal("so", Word(after.Hold(checks.By, null, now, new(9, null))));
+    }
+
+    [Theory, InlineData(8), InlineData(22)]
+    public void moves_a_named_past_day_unless_somebody_was_counted(int today)
+    {
+        var now = Starts.AddDays(today);
+        var change = same with { Days = [Move(7, 28)] };
+        var counted = course.After(course.Hold(Editor(Sagatun), null, Ends.AddDays(7), new(2, null)));
+
+        var moved = course.Reshaped(change, now);
+
+        Assert.Equal([0, 14, 21, 28], Days(moved));
+        Assert.DoesNotContain(moved.History?.Held ?? [], it => it.Starts == Starts.AddDays(7));
+        Assert.Equal("activity.day_was_held", Word(counted.Reshape(change, now)));
+    }
+
+    [Theory]
+    [InlineData(-3, -2, 28, 25), InlineData(-3, -20, -7, -10), InlineData(-3, -8, -7, -8)]
+    [InlineData(-9, -2, 1, -9), InlineData(6, 1, 8, 6), InlineData(6, -1, 50, 56)]
+    public void moves_the_last_day_for_signing_up_until_it_has_begun(int lastDay, int today, int starts, int expected)
+    {
+        var open = Propose(plan with { SignUpUntil = first.AddDays(lastDay) });
+
+        var moved = open.Reshaped(same.At(Starts.AddDays(starts)), Starts.AddDays(today));
+
+        Assert.Equal(first.AddDays(expected), moved.Facts!.SignUpUntil);
+    }
+
+    [Fact]
+    public void moves_that_day_after_a_postponement_and_in_a_draft_but_not_with_one_day()
+    {
+        var open = Propose(plan with { SignUpUntil = first });
+        var draft = Propose(Conference with { SignUpUntil = first });
+        var edit = ActivityChange.None with { Time = new(Session(30).Starts, Session(30).Ends, Period: null) };
+
+        Assert.Equal(first.AddDays(30), open.Halted().Reshaped(same.At(Starts.AddDays(30)), monday).Facts!.SignUpUntil);
+        Assert.Equal(first.AddDays(30), draft.After(draft.Change(edit)).Facts!.SignUpUntil);
+        Assert.Equal(first.AddDays(2), draft.After(draft.Change(edit with { SignUpUntil = first.AddDays(2) })).Facts!.SignUpUntil);
+        Assert.Equal(first, open.Reshaped(same with { Days = [Move(0, 1)] }).Facts!.SignUpUntil);
+    }
+
+    [Fact]
+    public void names_only_the_changed_days_in_a_subject()
+    {
+        var moved = same with { Days = [Move(14, 15)] };
+        var dropped = same with { Days = [Move(7, null)] };
+        var cancelled = To(ActivityShape.Cancelled);
+
+        Assert.Equal("Avlyst: alle dager fra 22.9.2026", Subject(cancelled));
+        Assert.Equal("Utsatt: alle dager fra 22.9.2026", Subject(To(ActivityShape.Postponed)));
+        Assert.Equal("Utgår: avtale 22.9.2026", Subject(dropped));
+        Assert.Equal("Endret: avtale 29.9.2026 (tid)", Subject(moved));
+        Assert.Equal("Endret: avtale 29.9.2026 (tid)", Subject(moved, same with { Days = [Move(15, 16)] }));
+        Assert.Equal("Endret: avtale 22.9.2026, 29.9.2026 (tid)", Subject(dropped, moved));
+        Assert.Equal("Endret: alle dager fra 22.9.2026 (tid)", Subject(same.At(Starts.AddDays(8))));
+        Assert.Equal("Endret: alle dager fra 22.9.2026 (tid, sted)", Subject(moved with { Place = "Elverum" }));
+        Assert.Equal("Endret: alle dager fra 22.9.2026 (om det blir noe av)", Subject(cancelled, same));
+    }
+
+    [Fact]
+    public void logs_for_a_restore_only_what_sends_people_wrong()
+    {
+        ShapeChange[] moves = [same with { Days = [Move(7, 8)] }, same with { Place = "Elverum" }, To(ActivityShape.Digital)];
+        ShapeChange[] others = [same with { Days = [Move(7, null)] }, To(ActivityShape.Hybrid), To(ActivityShape.Cancelled)];
+
+        Assert.Equal(moves, moves.Concat(others).Where(IsLogged));
+
+        static bool IsLogged(ShapeChange change)
+        {
+            var decision = course.Reshape(change, monday);
+            var steps = new ActivityRemovals().In(new(course, decision.Events, course.After(decision), Editor(Sagatun), first));
+            return steps.Any(it => it.Step == "moved");
+        }
+    }
+
+    /// <summary>The subject of one e-mail about all these changes, which are made on Monday.</summary>
+    private static string Subject(params ShapeChange[] changes)
+    {
+        var activity = course;
+        var untold = ScheduleDifference.None;
+        foreach (var change in changes)
+        {
+            var changed = activity.Reshaped(change, monday);
+            untold = untold.Then(ScheduleComparison.Of(Placed(activity), Placed(changed), monday));
+            activity = changed;
+        }
+
+        MailedSchedule schedule = new([.. ActivityOccurrences.Of(Placed(activity), monday)], monday) { Untold = untold };
+        return ChangeHeadline.Of(schedule, new("nb"))!.Subject;
+    }
 
     private static ProgrammeSession Session(int day) => new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kveld", null, null, []);
 

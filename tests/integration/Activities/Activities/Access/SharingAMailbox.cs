@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Access;
+
+[Collection("site")]
+public class SharingAMailbox(RunningGateway gateway)
+{
+    [Fact]
+    public async Task gets_all_its_lost_links_in_one_message()
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("hansen");
+        using var kari = await gateway.SignUp(there, "Kari", address);
+        using var ola = await gateway.SignUp(there, "Ola", address);
+        using var stranger = await gateway.SignUp(there, "Kari", gateway.Mailbox("annen"));
+        await gateway.Mail(address, 2);
+
+        await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(address.ToUpperInvariant(), default);
+
+        var links = Regex.Matches((await gateway.Mail(address, 3)).Text, @"/pamelding/\S+").Select(it => it.Value);
+        Assert.Equal([kari.Link(), ola.Link()], links);
+
+        // A participant's messages come in order, so one more about the lost link would come before this.
+        await ola.Press("Lag ny lenke");
+        Assert.StartsWith("Ny lenke", (await gateway.Mail(address, 4)).Subject, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Kari Hansen", true, true), InlineData("Kari", false, false), InlineData("Ola", true, false)]
+    public async Task is_needed_to_hear_of_the_sign_up_that_remains(string name, bool isShared, bool isMentioned)
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        var address = gateway.Mailbox("kari");
+        var confirmations = isShared ? 2 : 1;
+        using var ended = await gateway.SignUp(there, "Kari", address);
+        using var remaining = await gateway.SignUp(there, name, isShared ? address : gateway.Mailbox("annen"));
+        await gateway.Mail(address, confirmations);
+        var id = (await editor.Get($"{there}/registrations")).Json.GetProperty("items")[0].GetProperty("id");
+
+        (await editor.Post($"{there}/registrations/{id}/cancel", null)).IsStatus(200);
+
+        var mail = await gateway.Mail(address, confirmations + 1);
+        Assert.StartsWith(isMentioned ? "Fortsatt påmeldt" : "Avsluttet", mail.Subject, StringComparison.Ordinal);
+        Assert.Equal(isMentioned, mail.Text.Contains(remaining.Link(), StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,55 @@
+using NetworkBackend.Tests.Storage;
+using Visitor = NetworkBackend.Tests.Desk.Visitor;
+
+namespace NetworkBackend.Tests.Restores;
+
+public class RestoringAMovedActivity
+{
+    [Theory, OnDatabases]
+    public async Task says_ring_first_until_staff_have_entered_time_and_place(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        var owner = await server.Gateway.Centre();
+        var activity = await server.Activity(owner, days: 10);
+        var id = activity.Split('/')[^1];
+        await server.Enter(activity, "kari");
+        await server.Subjects("kari");
+        await server.BackUp();
+        await server.Do("PATCH", activity, new { place = "Elverum" });
+
+        await server.Restore();
+
+        Assert.Empty(await server.Subjects("kari"));
+        await AssertDoubt(true);
+        using var staff = await Visitor.For(server.Gateway, owner);
+        Assert.Contains("Med en gang", staff.Text, StringComparison.Ordinal);
+        await staff.Follow("Fagdag");
+        foreach (var (place, aspects) in new[] { ("", "(tid"), ("Elverum", "(sted, om det blir noe av)") })
+        {
+            await staff.Follow("Legg inn tid og sted på nytt");
+            var starts = $"{RestartedServer.Day(10)}T15:00";
+            await staff.Press("Den får nytt tidspunkt", ("grunn", "Flom"), ("fra", starts), ("sted", place));
+            await staff.Press("Gjør endringen");
+
+            await AssertDoubt(place.Length == 0);
+            Assert.Contains(aspects, (await server.Subjects("kari"))[^1], StringComparison.Ordinal);
+        }
+
+        async Task AssertDoubt(bool isInDoubt)
+        {
+            (string Path, string Sign)[] outputs =
+            [
+                ($"/aktiviteter/{id}", "teknisk feil"),
+                ($"/calendars/appointments/{id}.ics", "TENTATIVE"),
+                ($"/calendars/centres/{owner}.ics", "TENTATIVE"),
+                ($"/feeds/activities.rss?centre={owner}", "Ring først"),
+                ($"/v1/agenda?from={RestartedServer.Day(10)}", "schedule-lost"),
+                ($"/v1/centres/{owner}/waiting", "agenda.ring_first"),
+            ];
+            foreach (var (path, sign) in outputs)
+            {
+                Assert.True(isInDoubt == (await server.Text(path)).Contains(sign, StringComparison.Ordinal), path);
+            }
+        }
+    }
+}
