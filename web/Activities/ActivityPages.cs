@@ -15,14 +15,14 @@ namespace NetworkBackend.Web.Activities;
 /// <summary>The model of the list of activities.</summary>
 /// <param name="Query">The parsed query string.</param>
 /// <param name="Centres">All centres, for the filter.</param>
-/// <param name="Places">Places with upcoming activities, for the filter.</param>
+/// <param name="Near">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="Months">The first days of the months in the filter.</param>
 /// <param name="From">The first day of the list; what began earlier stands under it.</param>
 /// <param name="Activities">The activities or their days, in display order.</param>
 /// <param name="More">The URL of the next page, if there is one.</param>
 /// <param name="IsLater">True for a page after the first.</param>
 public sealed record ShownActivities(
-    PageQuery Query, ImmutableArray<CentreView> Centres, ImmutableArray<string> Places, ImmutableArray<DateTime> Months,
+    PageQuery Query, ImmutableArray<CentreView> Centres, DoorsFromPlace? Near, ImmutableArray<DateTime> Months,
     DateOnly From, ImmutableArray<Occurrence> Activities, string? More, bool IsLater);
 
 /// <summary>The model of an activity's page.</summary>
@@ -57,12 +57,17 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
+        var near = query.Place is { } typed ? await grains.DoorQueries.Near(typed, at.Now, cancellation) : null;
+        if (await grains.HelpInstead(at, query.Place, near, cancellation) is { } help)
+        {
+            return help;
+        }
+
         var days = query.Month is { } month
             ? new(DateOnly.FromDateTime(month), DateOnly.FromDateTime(month.AddMonths(1).AddDays(-1))) { WithRoughTimes = true }
             : AgendaSelection.Coming(at.Today);
-        var selection = days with { Part = AgendaPart.Activities, Centres = query.Centre is { } centre ? [centre] : [], Venue = query.Place };
+        var selection = days with { Part = AgendaPart.Activities, Centres = query.Centre is { } centre ? [centre] : [], Place = near?.Name };
         var isPast = query is { IsPast: true, Month: null };
-        var places = grains.AgendaQueries.Venues(cancellation);
         var found = isPast ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
             : await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
         var place = query.Place is { } wanted ? $"sted={Uri.EscapeDataString(wanted)}&" : "";
@@ -70,7 +75,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         DateTime first = new(at.Today.Year, at.Today.Month, 1);
         ImmutableArray<DateTime> months = [.. Enumerable.Range(0, MonthsAhead).Select(first.AddMonths).Append(query.Month ?? first).Distinct().Order()];
         return await renderer.Render<ActivitiesPage>(at, new ShownActivities(
-            query, at.Centres, await places, months, isPast ? DateOnly.MinValue : days.From, found.Items, more, query.After is not null));
+            query, at.Centres, near, months, isPast ? DateOnly.MinValue : days.From, found.Items, more, query.After is not null));
     }
 
     private async Task<Outcome<SitePage>> One(SiteContext at, ActivityId id, CancellationToken cancellation)

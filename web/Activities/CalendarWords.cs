@@ -27,7 +27,6 @@ internal static class CalendarWords
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Ring us."];
         public string TheReport => words["Last ned rapporten", "Last ned rapporten", "Download the report"];
         public string Activities => words["Aktiviteter", "Aktivitetar", "Activities"];
-        public string ActivitiesIn => words["Det som skjer i", "Det som skjer i", "What’s on in"];
         public string NextActivities => words["Dette skjer", "Dette skjer", "Coming up"];
         public string AllActivities => words["Alle kurs og treff", "Alle kurs og treff", "All courses and gatherings"];
         public string NoActivities => words[
@@ -80,7 +79,6 @@ internal static class CalendarWords
         public string Centre => words["Senter", "Senter", "Centre"];
         public string AnyMonth => words["Alle måneder", "Alle månader", "All months"];
         public string AnyCentre => words["Alle sentre", "Alle senter", "All centres"];
-        public string AnyPlace => words["Alle steder", "Alle stader", "All places"];
         public string Show => words["Vis", "Vis", "Show"];
         public string Later => words["Senere", "Seinare", "Later"];
 

@@ -69,7 +69,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     [Id(2)]
     public OfferingId? Offering { get; init; }
 
-    /// <summary>Only activities with exactly this place, in any letter case.</summary>
+    /// <summary>Only activities, and only those that <see cref="Place"/> would select.</summary>
     [Id(3)]
     public string? Venue { get; init; }
 

@@ -20,7 +20,9 @@ internal sealed class SelectedAgenda(
     private readonly ImmutableArray<Criterion> criteria =
         [.. Criterion.NamedBy(selection.Selection), .. Selector.InRegions(selection.Selection, sources.Houses.Values, inFormerRegions ?? [])];
 
-    private readonly AccessFilter access = new(selection.Selection);
+    private readonly AccessFilter access =
+        new(selection.Venue is { } venue ? selection.Selection with { Place = venue } : selection.Selection);
+
     private readonly DateOnly today = Oslo.DayOf(now);
 
     /// <summary>The offerings with dropped dates, also paused and ended ones.</summary>
@@ -119,7 +121,6 @@ internal sealed class SelectedAgenda(
             .Where(activity => criteria.All(it => Meets(activity, it)))
             .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
-            .Where(it => selection.Venue is not { } venue || venue.Equals(it.View.Profile.Place, StringComparison.OrdinalIgnoreCase))
             .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering))),
     ];
 

@@ -1,0 +1,44 @@
+using NetworkBackend.Tests.Activities.Access;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities;
+
+[Collection("desk")]
+public class FindingActivitiesByPlace(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Fact]
+    public async Task understands_towns_postcodes_and_neighbouring_places()
+    {
+        var owner = await gateway.Centre();
+        (await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, anyVersion)).IsStatus(200);
+        await Publish(owner, "Huskurs", place: null, new { kind = "house", centre = owner });
+        await Publish(owner, "Bykurs", "Rådhuset, Hamar", new { kind = "elsewhere" });
+        await Publish(owner, "Hotellkurs", "Scandic Lerkendal, Trondheim", new { kind = "elsewhere" });
+        string[] all = ["Huskurs", "Bykurs", "Hotellkurs"];
+        (string Typed, string[] Found)[] searches =
+        [
+            ("Hamar", all[..2]), ("hamar", all[..2]), ("2317", all[..2]), ("Stange", all[..2]),
+            ("Trondheim", all[2..]), ("Alta", []), ("Xyzzyqq", all),
+        ];
+
+        foreach (var (typed, found) in searches)
+        {
+            using var page = await gateway.Visit($"/aktiviteter?senter={owner}&sted={typed}");
+            Assert.Equal(found, all.Where(page.Text.Contains));
+            Assert.Equal(found == all, page.Text.Contains($"«{typed}»", StringComparison.Ordinal));
+        }
+    }
+
+    private async Task Publish(string owner, string title, string? place, object location)
+    {
+        var proposed = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner, kind = "course", title, format = "physical", place, location,
+            starts = "2099-09-15T17:00", ends = "2099-09-15T19:00", pools = new { physical = new { } },
+        });
+        var id = proposed.IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+    }
+}
