@@ -1,0 +1,113 @@
+using NetworkBackend.Shared.Removals;
+
+namespace NetworkBackend.Tests.Architecture;
+
+/// <summary>The author of an event type decides what happens if it was recorded after the restored backup.</summary>
+public class EventsInARestore
+{
+    /// <summary>The concept's <c>IRemovals</c> repeats what these take away. Anything that they add is lost.</summary>
+    private const string RepeatedAsRemoval = """
+        activity: changed organiser_declined organiser_withdrew reshaped seats_changed door_link_made
+        activity: door_link_withdrawn member_answered network_removed private_link_replaced
+        centre: closed
+        consultation: network_removed response_abandoned verdict_given party_left lead_changed
+        hours: written
+        key: rotated revoked
+        membership: left role_changed
+        network: changed
+        offering: written moved network_removed
+        page: removed
+        person: authority_granted authority_revoked identity_unlinked
+        source: stopped removed
+        update: edited revised consent_given invitation_taken_back scheduled unscheduled withdrawn
+        update: draft_deleted network_removed
+        webhook: rotated disabled removed
+        """;
+
+    /// <summary>The storage repeats the erasure that comes with these.</summary>
+    private const string RepeatedAsErasure = """
+        activity: registrants_forgotten redacted
+        centre: redacted
+        consultation: redacted
+        evaluation: redacted
+        file: removed
+        member: redacted
+        network: redacted
+        person: erased
+        picture: removed
+        proceedings: redacted
+        recommendations: redacted
+        update: redacted
+        """;
+
+    /// <summary>People enter these again, or the server derives them from what is repeated.</summary>
+    private const string Lost = """
+        activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
+        activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
+        activity: message_sent private_link_shown schedule_changed participants_notified
+        activity: participant_contacted repeats_converted members_invited removal_seen
+        centre: created changed reopened
+        consultation: discovered changed opened closed removal_seen response_begun section_written
+        consultation: amendment_proposed amendment_accepted amendment_rejected commented thread_resolved
+        consultation: response_frozen signing_begun response_reopened centres_reminded sign_off_ended response_ready
+        consultation: response_not_ready finding_confirmed response_submitted submission_changed outcome_recorded
+        consultation: text_replaced replacement_seen declined reconsidered taken sections_arranged party_added
+        consultation: party_changes_seen speakers_chosen
+        evaluation: planned codes_made answered closed
+        feed: entry_joined entry_changed entry_left entry_pinned entry_unpinned entry_picture_changed
+        file: stored
+        help: written
+        hours: checked tidied followed
+        intake: item_taken item_recognised merge_proposed merge_dismissed
+        key: issued
+        member: created changed
+        membership: invited applied agreed
+        network: created
+        offering: checked counted tidied removal_seen
+        page: written
+        person: registered identity_linked corrected
+        picture: stored described
+        proceedings: written agreed
+        recommendations: changed answered seen
+        request: person_searched data_shown data_erased
+        source: registered changed moved resumed failing silent healthy
+        sync: begun finished
+        update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
+        update: merged draft_restored
+        webhook: registered changed enabled
+        """;
+
+    [Fact]
+    public void are_each_listed_once_as_repeated_or_lost()
+    {
+        var declared = Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1])).ToArray();
+        string[] listed = [.. TypesIn(RepeatedAsRemoval), .. TypesIn(RepeatedAsErasure), .. TypesIn(Lost)];
+
+        var unlisted = string.Join(", ", declared.Except(listed));
+        Assert.True(unlisted.Length == 0, $"List these as repeated or lost in a restore: {unlisted}");
+        Assert.Empty(listed.Except(declared));
+        Assert.Distinct(listed);
+    }
+
+    [Fact]
+    public void are_repeated_as_removals_in_exactly_the_concepts_that_implement_them()
+    {
+        var implemented =
+            from type in typeof(IRemovals<,>).Assembly.GetTypes()
+            from contract in type.GetInterfaces()
+            where contract.IsGenericType && contract.GetGenericTypeDefinition() == typeof(IRemovals<,>)
+            from name in Concepts.EventNames(contract.GetGenericArguments()[1])
+            select name;
+
+        Assert.Equal(ConceptsOf(implemented), ConceptsOf(TypesIn(RepeatedAsRemoval)));
+    }
+
+    private static string[] ConceptsOf(IEnumerable<string> types) =>
+        [.. types.Select(it => it.Split('.')[0]).Distinct().Order(StringComparer.Ordinal)];
+
+    private static IEnumerable<string> TypesIn(string list) =>
+        from line in list.Split('\n', StringSplitOptions.TrimEntries)
+        let parts = line.Split(": ")
+        from name in parts[1].Split(' ')
+        select $"{parts[0]}.{name}";
+}
