@@ -15,7 +15,7 @@ internal static class NewsWords
         public string TextMessage => words["SMS", "SMS", "Text message"];
         public string CopyLink => words["Kopier lenka", "Kopier lenkja", "Copy the link"];
         public string GetTheNews => words["Få nyhetene", "Få nyheitene", "Get the news"];
-        public string SeeActivity => words["Les mer og meld deg på", "Les meir og meld deg på", "Read more and sign up"];
+        public string SeeActivity => words["Les mer om aktiviteten", "Les meir om aktiviteten", "More about the activity"];
         public string ReadResponse => words["Les svaret", "Les svaret", "Read the response"];
         public string News => words["Nyheter", "Nyheiter", "News"];
         public string AllNews => words["Alle nyheter", "Alle nyheiter", "All news"];

@@ -11,7 +11,8 @@ internal static class ActivityApiRules
         anything else that the update shows, such as the activity's title, summary or tags. The update of a cancelled
         activity stays in the feeds, with `Avlyst: ` (cancelled) before the title. `listed: false` withdraws the update,
         and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
-        that withdrew its consent is not added again.
+        that withdrew its consent is not added again. Topics, tags and networks that were added to the update stay. A
+        member's announcement is withdrawn when it loses its last network.
         """);
 
     public static ApiRule Cancelling => new([ActivityOperations.CancelRegistration], """

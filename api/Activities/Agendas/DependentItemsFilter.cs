@@ -23,8 +23,6 @@ internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoin
     private async Task InvokeAndWait(IOutgoingGrainCallContext context)
     {
         await context.Invoke();
-        var id = GrainAccess.IdOf(context.TargetId.Key.ToString()!);
-        OrganisationId[] organisations = context.Grain is ICentreGrain or IMemberGrain ? [new(id)] : [];
-        await DependentItems.CatchUp(services.GetRequiredService<IGrainFactory>(), organisations);
+        await DependentItems.CatchUp(services.GetRequiredService<IGrainFactory>());
     }
 }

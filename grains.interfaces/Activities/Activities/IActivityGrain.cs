@@ -6,6 +6,7 @@ using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -30,6 +31,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
 
     /// <summary>Gives the announcement the organisers' current names, unless staff have edited its text. False if it has to be tried again.</summary>
     [Alias("refresh-announcement")] Task<bool> RefreshAnnouncement(CancellationToken cancellation);
+
+    /// <summary>Returns the announcements that the caller can read and that still have a text, oldest first.</summary>
+    [Alias("announcements")] Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns the activity with its history of format and schedule changes.</summary>
     [Alias("account")] Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation);

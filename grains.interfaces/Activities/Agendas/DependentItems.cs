@@ -9,16 +9,16 @@ namespace NetworkBackend.Agendas;
 public static class DependentItems
 {
     /// <summary>Returns when they show all changes so far. Never throws: what fails here is repeated in the background.</summary>
-    /// <param name="grains">The grains.</param>
-    /// <param name="organisations">The centres and members that may have a new name.</param>
-    public static async Task CatchUp(IGrainFactory grains, IEnumerable<OrganisationId> organisations)
+    public static async Task CatchUp(IGrainFactory grains)
     {
         const ConfigureAwaitOptions quietly = ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing;
         await grains.HouseWatch.CatchUp(CancellationToken.None).ConfigureAwait(quietly);
-        foreach (var organisation in organisations)
-        {
-            Task renaming = grains.Renaming(organisation).Tell(CancellationToken.None);
-            await renaming.ConfigureAwait(quietly);
-        }
+    }
+
+    /// <summary>The same. The watcher finds renamed organisations by itself, so the list makes no difference.</summary>
+    public static Task CatchUp(IGrainFactory grains, IEnumerable<OrganisationId> organisations)
+    {
+        ArgumentNullException.ThrowIfNull(organisations);
+        return CatchUp(grains);
     }
 }

@@ -25,7 +25,7 @@ public sealed partial record WatchedFacts(
 public sealed partial record WatchedChange(
     OrganisationId Centre, OfferingId? Offering, WatchedFacts? Before, WatchedFacts? After, bool IsCorrection = false);
 
-/// <summary>Passes changes of houses and offerings on to what takes place in them. There is one.</summary>
+/// <summary>Passes changes of houses, names and offerings on to what depends on them. There is one.</summary>
 [Alias("house-watch"), GrainKey('c', "house-watch")]
 public interface IHouseWatchGrain : IGrainWithStringKey
 {

@@ -86,6 +86,12 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// <summary>Creates or corrects the update from a post of another website, unless staff have taken it over. Idempotent.</summary>
     [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
 
+    /// <summary>
+    /// Makes an announcement agree with its source in one transaction. Only the source's grain calls it. It is never
+    /// refused, and throws if it has to be repeated. Idempotent.
+    /// </summary>
+    [Alias("follow")] Task Follow(Command command, Announcement announcement, CancellationToken cancellation);
+
     /// <summary>Returns a mirrored update to its owner, in any state.</summary>
     [Alias("get-external")] Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation);
 

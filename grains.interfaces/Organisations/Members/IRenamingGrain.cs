@@ -2,6 +2,6 @@ using NetworkBackend.Journals;
 
 namespace NetworkBackend.Members;
 
-/// <summary>Writes an organisation's new name into the announcements of its coming activities. The outbox sweeper calls it.</summary>
+/// <summary>Hands the renamings that releases before 0.7.0 left in the outbox to the watcher.</summary>
 [Alias("renaming"), GrainKey<OrganisationId>('o')]
 public interface IRenamingGrain : ITells;

@@ -16,6 +16,10 @@ internal static partial class ActivityAnnouncement
     public static UpdateId IdFor(ActivityId id, int timesUnlisted = 0) =>
         new($"upd-{Digest.Of($"announcement of {id}", DigestLength)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}");
 
+    /// <summary>The ids of all announcements that an activity can have had, the current one last.</summary>
+    public static IEnumerable<UpdateId> IdsFor(ActivityId id, Activity activity) =>
+        Enumerable.Range(0, activity.IsAnnounced ? activity.TimesUnlisted + 1 : 0).Select(it => IdFor(id, it));
+
     /// <summary>If an update is one of an activity's announcements, this is the id of the first of them.</summary>
     public static string FirstOf(UpdateId update) => update.Value[..Math.Min(update.Value.Length, "upd-".Length + DigestLength)];
 
@@ -23,7 +27,9 @@ internal static partial class ActivityAnnouncement
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>
     /// <param name="house">The name of the centre in whose house it is.</param>
-    public static UpdateText Of(Activity of, IReadOnlyList<string> organisers, string? reason, string? house = null)
+    /// <param name="inDoubt">The coming days on which people should ring first.</param>
+    public static UpdateText Of(
+        Activity of, IReadOnlyList<string> organisers, string? reason, string? house = null, DateOnly[]? inDoubt = null)
     {
         var (words, profile) = (new AnnouncementWords(of.Facts!.Profile.Language), of.Facts.Profile);
         var place = house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
@@ -35,6 +41,7 @@ internal static partial class ActivityAnnouncement
         };
         string?[] paragraphs =
         [
+            Labelled(words.RingFirst, words.Days(inDoubt ?? [])),
             Different(of, words),
             of.Reshaping is null ? null : Labelled(words.Reason, reason),
             $"{words.Kind(profile.Kind)}.",

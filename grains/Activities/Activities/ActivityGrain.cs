@@ -10,6 +10,7 @@ using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Activities;
@@ -240,6 +241,9 @@ internal sealed partial class ActivityGrain(
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.Refresh(Id, Journal, cancellation);
+
+    public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
+        outbox.Announcements(Id, Journal.Durable.State, by, cancellation);
 
     private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {

@@ -1,18 +1,20 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>
-/// Keeps the joint update that announces an activity up to date. Each step is a command with its own id, so that nothing happens twice after a crash between
-/// two steps. Also opens its evaluation. One instance per activation.
-/// </summary>
-internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFactory grains, TimeProvider clock, ILogger<ActivityOutbox> log) : IScoped
+/// <summary>Keeps an activity's announcement up to date, and opens its evaluation. One per activation.</summary>
+internal sealed partial class ActivityOutbox(
+    ActivityAnnouncer announcer, IGrainFactory grains, TimeProvider clock, ILogger<ActivityOutbox> log) : IScoped
 {
     private const string AskParticipants = """{"asksParticipants":true}""";
+    private const string DaysChanged = """{"daysChanged":true}""";
 
     private readonly OutboxDispatcher _dispatcher = new(clock);
+    private Task _announcing = Task.CompletedTask;
 
     /// <summary>The message for a change; null for none. One is enough, because being held changes no announcement.</summary>
     public static string? MessageFor(Activity before, Activity after)
@@ -22,7 +24,12 @@ internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFact
             return AskParticipants;
         }
 
-        return AnnounceActivity.Between(before, after) is { } announcement ? JournalJson.Write(announcement) : null;
+        if (AnnounceActivity.Between(before, after) is { } announcement)
+        {
+            return JournalJson.Write(announcement);
+        }
+
+        return after.IsAnnounced && after.Sequence != before.Sequence ? DaysChanged : null;
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
@@ -36,7 +43,7 @@ internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFact
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
     public async Task<bool> HasEarlierTexts(ActivityId id, Activity of)
     {
-        foreach (var update in Enumerable.Range(0, of.IsAnnounced ? of.TimesUnlisted + 1 : 0).Select(it => ActivityAnnouncement.IdFor(id, it)))
+        foreach (var update in ActivityAnnouncement.IdsFor(id, of))
         {
             var versions = await grains.VersionQueries.OfDraft(Caller.System, update, long.MaxValue, int.MaxValue, CancellationToken.None);
             if (versions.Succeeded && versions.Value.SelectMany(it => it.Texts).Except(versions.Value[0].Texts).Any())
@@ -49,13 +56,50 @@ internal sealed partial class ActivityOutbox(ActivityUpdates updates, IGrainFact
     }
 
     /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
-    public Task<bool> Refresh(ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation) =>
-        updates.Refresh(id, journal, cancellation);
+    public async Task<bool> Refresh(
+        ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation)
+    {
+        await InTurn(() => announcer.Reword(id, journal, haveDaysChanged: false)).WaitAsync(cancellation);
+        return true;
+    }
+
+    /// <inheritdoc cref="IActivityGrain.Announcements"/>
+    public async Task<ImmutableArray<UpdateView>> Announcements(
+        ActivityId id, Activity activity, Caller by, CancellationToken cancellation)
+    {
+        List<UpdateView> found = [];
+        foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
+        {
+            if ((await grains.Update(update).Get(by, cancellation)).Value is { Content.Texts.IsEmpty: false } view)
+            {
+                found.Add(view);
+            }
+        }
+
+        return [.. found];
+    }
 
     private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
-        (version, message) => message == AskParticipants
-            ? OpenEvaluation(id, journal.Durable.State)
-            : updates.BringInLine(id, journal.Stream, journal.Durable.State, version, JournalJson.Read<AnnounceActivity>(message));
+        (version, message) => message switch
+        {
+            AskParticipants => OpenEvaluation(id, journal.Durable.State),
+            DaysChanged => InTurn(() => announcer.Reword(id, journal, haveDaysChanged: true)),
+            _ => InTurn(() => announcer.Announce(id, journal, version, JournalJson.Read<AnnounceActivity>(message))),
+        };
+
+    /// <summary>One at a time, or a renaming could bring back the text from before a cancellation.</summary>
+    private async Task InTurn(Func<Task> announce)
+    {
+        while (!_announcing.IsCompleted)
+        {
+            // Its own caller hears of a failure.
+            await _announcing.ConfigureAwait(
+                ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        _announcing = announce();
+        await _announcing;
+    }
 
     private Task OpenEvaluation(ActivityId id, Activity activity)
     {

@@ -17,8 +17,18 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ErasesEarlier { get; init; }
 
-    /// <summary>The tags that the activity no longer has; null for none. Tags that staff gave the announcement stay.</summary>
-    public ImmutableArray<string>? Untagged { get; init; }
+    /// <summary>The labels that the activity has given up; null in messages from before 0.7.0.</summary>
+    public SourceLabels? Dropped { get; init; }
+
+    public static SourceLabels LabelsOf(Activity activity)
+    {
+        if (activity.Facts?.Profile is not { } profile)
+        {
+            return SourceLabels.None;
+        }
+
+        return new(profile.Topics, profile.Tags ?? [], profile.Network is { } network ? [network] : []);
+    }
 
     /// <summary>The message for a change; null if the announcement's readers see no difference, as after a registration.</summary>
     public static AnnounceActivity? Between(Activity before, Activity after)
@@ -30,10 +40,10 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
         }
 
         OrganisationId[] was = before.IsAnnounced ? [.. before.NamedOrganisers] : [after.Owner];
-        var untagged = (before.Facts?.Profile.Tags ?? []).RemoveRange(after.Facts!.Profile.Tags ?? []);
         AnnounceActivity announcement = new([.. after.NamedOrganisers.Except(was)], [.. was.Except(after.NamedOrganisers)])
         {
-            ErasesEarlier = erases, Untagged = untagged.IsEmpty ? null : untagged,
+            ErasesEarlier = erases,
+            Dropped = LabelsOf(before).Except(LabelsOf(after)),
         };
         var isSame = before.IsAnnounced && announcement is { Joined: [], Left: [] } && LooksTheSame(before, after);
         return isSame && !erases ? null : announcement;

@@ -35,6 +35,8 @@ internal sealed class AnnouncementWords(string language)
 
     public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The place has changed."];
 
+    public string RingFirst => _say["Ring først", "Ring først", "Riŋge vuos", "Ring first"];
+
     public string Price => _say["Pris", "Pris", "Haddi", "Price"];
 
     public string Reason => _say["Grunn", "Grunn", "Sivva", "Reason"];
@@ -69,6 +71,8 @@ internal sealed class AnnouncementWords(string language)
     };
 
     public string Enumerate(IReadOnlyList<string> names) => Wording.Enumerate(names, _say["og", "og", "ja", "and"]);
+
+    public string Days(IEnumerable<DateOnly> days) => string.Join(", ", days.Select(Day));
 
     /// <summary>The date and time in Norwegian local time; null if no time is set. English readers may be abroad, so they see the time zone.</summary>
     public string? TimeOf(PlannedTime times) => times switch

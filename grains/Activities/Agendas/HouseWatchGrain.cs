@@ -9,7 +9,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Compares houses and offerings with what it last passed on. That is stored with all other data, so a restore is no change.
+/// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore is no change.
 /// Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.
 /// </summary>
 [GrainType("house-watch"), Reentrant]
@@ -84,10 +84,17 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             }
 
             var isComplete = true;
-            foreach (var resource in position == _position ? [] : resources)
+            foreach (var resource in position == _position ? [] : resources.Append(WatchedRows.Member))
             {
                 var ids = _position is { } last ? (await rows.Changed(resource, last, cancellation)).ToArray() : null;
-                isComplete &= ids is [] || await Compare(resource, ids?.Length > AtOnce ? null : ids, cancellation);
+                if (ids is [])
+                {
+                    continue;
+                }
+
+                ids = ids?.Length > AtOnce ? null : ids;
+                isComplete &= resource == WatchedRows.Member || await Compare(resource, ids, cancellation);
+                isComplete &= resource == WatchedRows.Offering || await CompareNames(resource, ids, cancellation);
             }
 
             _position = isComplete ? position : _position;
@@ -144,6 +151,39 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
+    /// <summary>The same for names. They reach only announcements, so nobody gets an e-mail.</summary>
+    private async Task<bool> CompareNames(string resource, string[]? ids, CancellationToken cancellation)
+    {
+        var isComplete = true;
+        foreach (var (row, isNew) in await rows.Names(resource, ids, cancellation))
+        {
+            try
+            {
+                WatchedChange change = new(new(row.Id), Offering: null, Before: null, After: null);
+                var activities = isNew ? await rows.Activities(change, cancellation) : [];
+                if (!activities.IsEmpty)
+                {
+                    // After an interruption any name is new, also the former one.
+                    await rows.Save([new(row.Resource, row.Id)], cancellation);
+                }
+
+                foreach (var id in activities)
+                {
+                    await GrainFactory.Activity(id).RefreshAnnouncement(cancellation);
+                }
+
+                await rows.Save([row], cancellation);
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                NotPassedOn(e.GetType().Name);
+                isComplete = false;
+            }
+        }
+
+        return isComplete;
+    }
+
     private async Task<WatchedRow> PassOn(WatchedRow row, string facts, CancellationToken cancellation)
     {
         if (facts == row.Facts)
@@ -180,6 +220,6 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return passedOn;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A change to a house or an offering was not passed on ({Cause}); it is tried again")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A change to a house, name or offering was not passed on ({Cause}); it is tried again")]
     private partial void NotPassedOn(string cause);
 }

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Agendas;
 
@@ -16,7 +18,10 @@ internal sealed record WatchedRow(string Resource, string Id, long Version = 0, 
 /// <summary>What <see cref="HouseWatchGrain"/> reads and writes. Null instead of ids means all.</summary>
 internal sealed class WatchedRows(IReadModel readModel, IEventStore store, AgendaRows agenda, TimeProvider clock) : ISingleton
 {
-    public const string Centre = "centre", Offering = "offering";
+    public const string Centre = "centre", Offering = "offering", Member = "member";
+
+    /// <summary>The resource of a row with an organisation's version, and a digest of its name, which staff may erase.</summary>
+    public const string Name = "name";
 
     /// <summary>The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new spelling.</summary>
     public const string Correction = "correction";
@@ -45,6 +50,19 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return all.Where(it => it.Facts is not null).ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
+    /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>
+    public Task<ImmutableArray<(WatchedRow Row, bool IsNew)>> Names(
+        string resource, string[]? ids, CancellationToken cancellation)
+    {
+        var query = $"""
+            SELECT o.id AS id, o.version AS version, o.profile AS profile, w.facts AS facts
+            FROM {resource}_row o LEFT JOIN watched w ON w.resource = @p0 AND w.id = o.id
+            WHERE o.version > COALESCE(w.version, 1)
+            """;
+        Statement statement = ids is null ? new(query, [Name]) : Statements.In($"{query} AND o.id IN", ids, Name);
+        return readModel.Query(statement, NameOf, cancellation);
+    }
+
     public Task Save(IEnumerable<WatchedRow> rows, CancellationToken cancellation) =>
         store.Write([.. rows.Select(Upsert)], clock.Now(), cancellation);
 
@@ -56,7 +74,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             $"""
             SELECT DISTINCT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind IN ({kind}, {ActivityRows.HouseLabel}) AND l.value = {value}
-              AND (a.ends > {clock.Now()} OR a.state = {ActivityState.Postponed.Word()})
+              AND (COALESCE(a.ends, a.dated) > {clock.Now()} OR a.state = {ActivityState.Postponed.Word()})
             """,
             row => new ActivityId(row.Text("id")), cancellation);
     }
@@ -73,6 +91,13 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return await readModel.Query(
             $"SELECT id FROM offering_row WHERE state <> 'Ended' AND (owner = {change.Centre.Value} OR facts LIKE {inHouse})",
             row => new OfferingId(row.Text("id")), cancellation);
+    }
+
+    private static (WatchedRow Row, bool IsNew) NameOf(IRow row)
+    {
+        using var profile = JsonDocument.Parse(row.Text("profile"));
+        var digest = Digest.Of(profile.RootElement.GetProperty("name").ToString());
+        return (new(Name, row.Text("id"), row.Long("version"), digest), digest != row.TextOrNull("facts"));
     }
 
     private static Statement Upsert(WatchedRow row) => Statement.Of($"""

@@ -134,12 +134,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public bool HasOutbox => true;
 
-    public string? MessageFor(Consultation before, Consultation after) => after.Response.Submission switch
-    {
-        { } submission when before.Response.Submission is null => JournalJson.Write(new AnnounceSubmission(submission.Hash)),
-        not null when after.RemovedFrom.Length > before.RemovedFrom.Length => SubmissionOutbox.NetworkRemoved,
-        _ => null,
-    };
+    public string? MessageFor(Consultation before, Consultation after) => SubmissionOutbox.MessageFor(before, after);
 
     private static string WordOf(SignOffOutcome outcome) => outcome switch
     {

@@ -1,28 +1,42 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Callers;
-using NetworkBackend.Journals;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The outbox message that publishes the announcement of a submission.</summary>
-/// <param name="Hash">The hash of the submitted file.</param>
-internal sealed record AnnounceSubmission(FileHash Hash);
+/// <summary>The outbox message that makes the announcement of a submitted text follow it.</summary>
+/// <param name="Hash">The hash of the file that has just been submitted; null for a later change.</param>
+/// <param name="Dropped">The labels that the text has given up.</param>
+/// <param name="ErasesEarlier">True if its title was erased.</param>
+internal sealed record AnnounceSubmission(
+    FileHash? Hash = null, SourceLabels? Dropped = null, bool ErasesEarlier = false);
 
-/// <summary>
-/// Publishes the joint update that announces a submission. Each step is a command with its own id, so that nothing is published twice after a crash between two
-/// steps. One instance per activation.
-/// </summary>
+/// <summary>Keeps the joint update that announces a submission up to date. One instance per activation.</summary>
 internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvider clock, ILogger<SubmissionOutbox> log) : IScoped
 {
-    /// <summary>The message that makes the announcement leave a network with its text.</summary>
-    public const string NetworkRemoved = """{"networkRemoved":true}""";
-
     private readonly OutboxDispatcher _dispatcher = new(clock);
+
+    /// <summary>The message for a change; null if the announcement stays as it is.</summary>
+    public static string? MessageFor(Consultation before, Consultation after)
+    {
+        if (after.Response.Submission is not { } submission)
+        {
+            return null;
+        }
+
+        if (before.Response.Submission is null)
+        {
+            return JournalJson.Write(new AnnounceSubmission(submission.Hash));
+        }
+
+        var erases = false; // TITLE
+        var isSame = (before.Profile.Title, before.Profile.Network) == (after.Profile.Title, after.Profile.Network)
+            && before.RemovedFrom.Length == after.RemovedFrom.Length;
+        AnnounceSubmission message = new(Dropped: LabelsOf(before).Except(LabelsOf(after)), ErasesEarlier: erases);
+        return isSame && !erases ? null : JournalJson.Write(message);
+    }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
     public Task DispatchSoon(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
@@ -33,77 +47,49 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     private Func<long, string, Task> DeliveryFor(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal) =>
-        (_, message) => Deliver(id, journal.Durable.State, message);
+        (version, message) => Deliver(id, journal.Durable.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
-    private async Task Deliver(ConsultationId id, Consultation of, string message)
+    private static SourceLabels LabelsOf(Consultation text) =>
+        new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);
+
+    private async Task Deliver(ConsultationId id, Consultation text, long version, AnnounceSubmission message)
     {
-        if (message != NetworkRemoved)
+        Announcement wanted = new(text.Response.Lead, SubmissionAnnouncement.Of(text, text.Response.Submission!))
         {
-            await Post(id, of);
-        }
-
-        var update = grains.Update(SubmissionAnnouncement.IdFor(id));
-        foreach (var (network, _) in of.RemovedFrom)
-        {
-            // Refused if the announcement never had the network, which leaves nothing to do.
-            Command command = new(Caller.System, $"{id}:announce:remove-{network}", "");
-            await update.RemoveNetwork(command, new(network, Reason: null), CancellationToken.None);
-        }
-    }
-
-    /// <summary>A signature includes consent to the announcement: the signatories co-publish it in their feeds.</summary>
-    private async Task Post(ConsultationId id, Consultation of)
-    {
-        var submission = of.Response.Submission!;
-        var all = of.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
-
-        // A centre owns it, because a member can own news only where a network allows that.
-        var signed = all.RemoveRange(await grains.CentreQueries.Missing(all, CancellationToken.None));
-        var owner = signed.IsEmpty || signed.Contains(of.Response.Lead) ? of.Response.Lead : signed[0];
-        var update = grains.Update(SubmissionAnnouncement.IdFor(id));
-        UpdateContent content = new([SubmissionAnnouncement.Of(of, submission)], of.Profile.Topics, [], of.Profile.Network is { } network ? [network] : []);
-        UpdateDraft draft = new(owner, content, signed.Remove(owner), submission.At)
-        {
-            InviteMembers = [.. await grains.MembersAmong(all.RemoveRange(signed), CancellationToken.None)],
+            Labels = LabelsOf(text),
+            Dropped = message.Dropped ?? SourceLabels.None,
+            RemovedFrom = [.. text.RemovedFrom.Select(it => it.Network)],
+            ErasesEarlier = message.ErasesEarlier,
         };
-        if ((await update.Draft(CommandFor("draft"), draft, CancellationToken.None)).Refusal is { } refusal)
+        if (message.Hash is not null)
         {
-            throw new StorageException(refusal.Code, refusal.Detail);
+            wanted = await WithSigners(wanted, text);
         }
 
-        foreach (var signer in draft.Invite.Concat(draft.InviteMembers))
-        {
-            Check(id, await update.Answer(CommandFor($"accept-{signer}"), new(signer, ConsentAnswer.Accept), CancellationToken.None));
-        }
-
-        // An op-ed names only its signers. A lead that is none of them decides for itself whether to publish the draft.
-        if (!of.IsOpEd || signed.Contains(owner))
-        {
-            Check(id, await update.Publish(CommandFor("publish"), CancellationToken.None));
-        }
-
-        Command CommandFor(string step) => new(Caller.System, $"{id}:announce:{step}", "");
+        var command = AnnouncementLog.CommandOf(id.Value, $"{version}");
+        await grains.Update(SubmissionAnnouncement.IdFor(id)).Follow(command, wanted, CancellationToken.None);
     }
 
-    /// <summary>
-    /// Logs a refusal, for example if staff withdrew the draft. If another delivery has the same command in progress, an exception makes the outbox retry.
-    /// </summary>
-    private void Check(ConsultationId id, Outcome<UpdateView> outcome)
+    /// <summary>A signature includes consent to the announcement: the signers co-publish it in their feeds.</summary>
+    private async Task<Announcement> WithSigners(Announcement wanted, Consultation text)
     {
-        if (outcome.Refusal is { } refusal)
+        var lead = text.Response.Lead;
+        var signers = text.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();
+        var centres = signers.RemoveRange(await grains.CentreQueries.Missing(signers, CancellationToken.None));
+        var members = await grains.MembersAmong([.. signers.Union([lead])], CancellationToken.None);
+        return wanted with
         {
-            if (refusal == CommonRefusals.InProgress)
-            {
-                throw new StorageException(refusal.Code, refusal.Detail);
-            }
+            // A centre owns it, because a member can own news only where a network allows that.
+            Owner = centres.IsEmpty || centres.Contains(lead) ? lead : centres[0],
 
-            Refuses(id, refusal.Code);
-        }
+            // An op-ed names only its signers. A lead that is none of them decides whether to publish the draft.
+            State = text.IsOpEd && centres.IsEmpty ? UpdateState.Draft : UpdateState.Published,
+            FirstPublished = text.Response.Submission!.At,
+            Parties = [.. centres, .. signers.Intersect(members)],
+            Members = [.. members],
+        };
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The joint update on the response to {Consultation} is not published yet; it is tried again")]
     private partial void DeliveryFailed(Exception error, ConsultationId consultation);
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "The joint update on the response to {Consultation} was refused: {Code}")]
-    private partial void Refuses(ConsultationId consultation, string code);
 }

@@ -1,5 +1,4 @@
 using NetworkBackend.Agendas;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Webhooks;
@@ -12,13 +11,12 @@ internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readMode
     /// <summary>Waits for the changes after one position and up to another, and for what follows from them.</summary>
     public async Task AwaitChanges(long after, long until, CancellationToken cancellation)
     {
-        var changes = await readModel.Query(
-            $"SELECT resource, id FROM change WHERE seq > {after} AND seq <= {until}",
-            row => (Resource: row.Text("resource"), Id: row.Text("id")), cancellation);
-        var organisations = changes.Where(it => it.Resource is "centre" or "member").Select(it => new OrganisationId(it.Id)).ToHashSet();
-        if (organisations.Count > 0 || changes.Any(it => it.Resource == "offering"))
+        var resources = await readModel.Query(
+            $"SELECT resource FROM change WHERE seq > {after} AND seq <= {until}",
+            row => row.Text("resource"), cancellation);
+        if (resources.Any(it => it is "centre" or "member" or "offering"))
         {
-            await DependentItems.CatchUp(grains, organisations);
+            await DependentItems.CatchUp(grains);
         }
 
         await AwaitPosition(until);

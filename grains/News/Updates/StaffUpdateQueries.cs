@@ -48,6 +48,12 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             _ => null,
         });
         where.Add($"(u.state <> 'withdrawn' OR EXISTS (SELECT 1 FROM {Texts}))");
+        if (filter.Update is null)
+        {
+            // Staff would take an announcement for its activity.
+            where.Add($"NOT ({AnnouncementLog.IsOfActivity})");
+        }
+
         if (!wanted.IsEmpty)
         {
             var fits = string.Join(" AND ", wanted.Select(it => Fits(InAnyForm(it))));

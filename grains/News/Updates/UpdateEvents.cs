@@ -182,7 +182,7 @@ internal sealed record TextsRedacted(
 internal sealed record ReplacedAttachments(ImmutableArray<string> Attached, ImmutableArray<FileId> Files, string ReasonHash);
 
 /// <summary>The update was withdrawn. The reason is personal text, so the event holds only its hash.</summary>
-/// <remarks>With <c>AtSource</c>, the program that mirrors it did so, and can undo it.</remarks>
+/// <remarks>With <c>AtSource</c>, its source did so. A program that mirrors it can undo that.</remarks>
 internal sealed record UpdateWithdrawn(string ReasonHash, DateTimeOffset At, bool? AtSource = null) : UpdateEvent;
 
 /// <summary>An imported update was merged into one with the same content, and only points to that from now on.</summary>

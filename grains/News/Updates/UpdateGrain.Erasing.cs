@@ -42,11 +42,20 @@ internal sealed partial class UpdateGrain
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
-            var writings = (await history.Writings(cancellation)).RemoveAll(it => revision is not null && it.Revision != revision);
-            var pictures = await GrainFactory.PictureQueries.Find([.. writings.SelectMany(it => it.Said.PictureIds()).Distinct()], cancellation);
-            var redactions = before.With(events).RedactionsOf(writings, pictures.Select(it => it.Id), reason.Hash, Clock.Now()).ToArray();
+            var redactions = await EarlierRedactions(before.With(events), revision, reason.Hash, cancellation);
             return new(redactions.ToImmutableArray<UpdateEvent>(), new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)]));
         }
+    }
+
+    /// <summary>The events that erase what a revision, or any, has and the update lacks.</summary>
+    private async Task<TextsRedacted[]> EarlierRedactions(
+        Update update, int? revision, string reasonHash, CancellationToken cancellation)
+    {
+        var all = await history.Writings(cancellation);
+        var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
+        var shown = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
+        var pictures = await GrainFactory.PictureQueries.Find([.. shown], cancellation);
+        return [.. update.RedactionsOf(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
     }
 
     private IEnumerable<Statement> StatementsOf(TextsRedacted redaction) =>

@@ -10,7 +10,8 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>The texts of an update and its revisions. One instance for each activation.</summary>
-internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, UpdateTexts texts) : IScoped
+internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, UpdateTexts texts, AnnouncementLog log)
+    : IScoped
 {
     private const int MostChanges = 50;
 
@@ -121,6 +122,25 @@ internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, Updat
     /// <summary>The content of each writing with its revision, oldest first.</summary>
     public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> Writings(CancellationToken cancellation) =>
         [.. await journal.History(cancellation).Select(it => (it.After.Revision, it.After.Said)).Distinct().ToListAsync(cancellation)];
+
+    /// <summary>The texts of an announcement that its source has written.</summary>
+    public async Task<ImmutableArray<TextHash>> SourceTexts(UpdateId id, CancellationToken cancellation)
+    {
+        var versions = await log.VersionsBySource(id, cancellation);
+        List<TextHash> written = [];
+        var before = Update.None;
+        await foreach (var (recorded, after) in journal.History(cancellation))
+        {
+            if (versions.Contains(recorded.Version))
+            {
+                written.AddRange(after.Said.Texts.Except(before.Said.Texts));
+            }
+
+            before = after;
+        }
+
+        return [.. written];
+    }
 
     /// <summary>The content of a writing; the current one if there is none with that number.</summary>
     public async Task<UpdateContent> ContentOf(int writing, CancellationToken cancellation)

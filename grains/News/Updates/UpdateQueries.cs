@@ -16,7 +16,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Updates;
 
 [GrainType("update-queries"), StatelessWorker, Reentrant]
-internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy, Selector selector) : Grain, IUpdateQueries
+internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy, Selector selector, AnnouncementLog log)
+    : Grain, IUpdateQueries
 {
     public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
     {
@@ -35,7 +36,7 @@ internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy
 
     public async Task<Announced?> Announced(UpdateId update, CancellationToken cancellation)
     {
-        if ((await copy.Current(cancellation)).AnnouncedBy(update) is { } activity)
+        if (await log.ActivityOf(update, cancellation) is { } activity)
         {
             return new(activity, null);
         }

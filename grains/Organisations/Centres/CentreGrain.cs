@@ -101,8 +101,7 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreO
 
         var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
-        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(foreignLogo), clock.Now())
-            .WithRenaming(GrainFactory.Renaming(Id), centre.Profile?.Name, profile.Name, clock.Now());
+        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(foreignLogo), clock.Now());
         var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
         await alt.Announce(outcome.Succeeded);

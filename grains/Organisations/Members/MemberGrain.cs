@@ -11,7 +11,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Members;
 
 [GrainType("member")]
-internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names, TimeProvider clock)
+internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names)
     : EventSourcedGrain<Member, MemberEvent>(journal), IMemberGrain
 {
     private OrganisationId Id => new(IdText);
@@ -31,8 +31,7 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
             var whole = MemberProfileFields.All.KeepOmitted(bare, member.Profile) with { Logo = Logos.After(bare.Logo, member.Profile?.Logo) };
             var decision = member.Put(command.By, Id, whole)
                 .Unless(isNameTaken ? MemberRefusals.NameTaken : null)
-                .Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo)
-                .WithRenaming(GrainFactory.Renaming(Id), member.Profile?.Name, whole.Name, clock.Now());
+                .Unless(MemberProfileFields.All.Check(whole, member.Profile) ?? foreignLogo);
             return needsUnusedName
                 ? decision with { Personal = [.. decision.Personal ?? [], NetworkNames.RequireUnused(whole.Name, Id)] }
                 : decision;
@@ -41,6 +40,12 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 
     public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } it ? View(it) : MemberRefusals.NotFound;
+
+    protected override void WhenRecorded(AppendExtras extras)
+    {
+        base.WhenRecorded(extras);
+        GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
+    }
 
     private MemberView View(Versioned<Member> of) => new(Id, of.Version, of.State.Profile!);
 

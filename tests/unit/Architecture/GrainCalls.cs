@@ -14,9 +14,6 @@ public class GrainCalls
     [
         // The centre answers without waiting for its outbox.
         "HoursGrain calls ICentreGrain.ChangeContact",
-
-        // Only a draft from minutes asks the activity, and an announcement is none.
-        "ActivityGrain calls IUpdateGrain.Draft",
     ];
 
     /// <summary>The methods of grain interfaces, and those that implement them.</summary>

@@ -8,6 +8,7 @@ using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -33,10 +34,12 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("earlierVersionsPage", "GET", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor, With(Own, List)),
+        new("earlierVersionsPage", "GET", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor,
+            UnlessAnnouncement(With(Own, List))),
         new("earlierVersionPage", "GET", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
-            renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find)),
-        new("eraseEarlierVersion", "POST", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor, With(Find, Change))
+            UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))),
+        new("eraseEarlierVersion", "POST", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
+            UnlessAnnouncement(With(Find, Change)))
             { Publishes = Public, Buttons = [Back] },
     ];
 

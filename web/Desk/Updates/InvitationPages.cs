@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
@@ -11,7 +12,9 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="Update">The update.</param>
 /// <param name="Accepted">The content that the organisation accepted; null if it has not changed since.</param>
 /// <param name="Changes">The changes since then.</param>
-public sealed record InvitationModel(UpdateView Update, UpdateContent? Accepted, ImmutableArray<TextChange> Changes);
+/// <param name="Activity">The activity that it announces, if any.</param>
+public sealed record InvitationModel(
+    UpdateView Update, UpdateContent? Accepted, ImmutableArray<TextChange> Changes, ActivityId? Activity);
 
 /// <summary>Records what centres say about each other's updates: questions, answers, and words that come with them.</summary>
 internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection

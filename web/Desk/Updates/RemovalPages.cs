@@ -6,6 +6,7 @@ using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -17,19 +18,29 @@ public sealed record RemovedItemModel(UpdateView Update, DateTimeOffset? ErasedA
 /// <summary>Withdraws updates, deletes drafts, and brings both back.</summary>
 internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    /// <summary>The field of the form that says that the activity stays as it is.</summary>
+    public const string OnlyAnnouncement = "bare-nyheten";
+
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("removalPage", "GET", "/desk/{organisation}/saker/{id}/fjern", Role.Editor, renderer.Shows<WithdrawPage, UpdateView>(Own)),
+        new("removalPage", "GET", "/desk/{organisation}/saker/{id}/fjern", Role.Editor,
+            UnlessAnnouncement(renderer.Shows<WithdrawPage, UpdateView>(Own))),
         new("removeItem", "POST", "/desk/{organisation}/saker/{id}/fjern", Role.Editor, With(Own, Remove)),
         new("removedItemPage", "GET", "/desk/{organisation}/saker/{id}/fjernet", Role.Reader, ShowRemoved),
         new("correctWithdrawal", "POST", "/desk/{organisation}/saker/{id}/grunn", Role.Editor, With(Own, CorrectReason)),
         new("restoreItem", "POST", "/desk/{organisation}/saker/{id}/tilbake", Role.Editor, With(Own, Restore)),
-        new("copyItem", "POST", "/desk/{organisation}/saker/{id}/ny", Role.Editor, Copy),
+        new("copyItem", "POST", "/desk/{organisation}/saker/{id}/ny", Role.Editor,
+            UnlessAnnouncement(Copy)),
     ];
 
     /// <summary>Withdraws a published update, deletes a draft for some time, or erases one of them permanently.</summary>
     private async Task<DeskResponse> Remove(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
+        if (await ActivityOf(it, cancellation) is { } activity)
+        {
+            return await EraseAnnouncement(it, new(update, activity), cancellation);
+        }
+
         // A draft is deleted only in the version that was read, because it could be published meanwhile.
         var wasOut = update.Published is not null;
         var isErased = it.Has("slett") || update.State is UpdateState.Deleted or UpdateState.Withdrawn;
@@ -41,6 +52,21 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         return !outcome.Succeeded ? await renderer.Desk<WithdrawPage>(it.At.With(outcome.Refusal), update)
             : isErased ? DeskResponse.To($"{it.At.Home}/saker", "slettet")
             : DeskResponse.To($"{it.At.Home}/saker/{update.Id}/fjernet") with { HasSaved = true }; // this page says what has happened
+    }
+
+    private async Task<DeskResponse> EraseAnnouncement(
+        DeskRequest request, AnnouncementModel model, CancellationToken cancellation)
+    {
+        if (!request.Has(OnlyAnnouncement))
+        {
+            return await renderer.Desk<AnnouncementPage>(request.At, model);
+        }
+
+        var reason = request.At.Words.AnnouncementErased;
+        var erased = await grains.Update(model.Update.Id).Erase(request.Command(), reason, cancellation);
+        return erased.Succeeded
+            ? DeskResponse.To($"{request.At.Home}/saker/{model.Update.Id}", "slettet")
+            : await renderer.Desk<AnnouncementPage>(request.At.With(erased.Refusal), model);
     }
 
     private async Task<DeskResponse> CorrectReason(DeskRequest request, UpdateView update, CancellationToken cancellation)
@@ -84,6 +110,11 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> Removed(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
+        if (await ActivityOf(it, cancellation) is { } activity)
+        {
+            return await renderer.Desk<AnnouncementPage>(it.At, new AnnouncementModel(update, activity));
+        }
+
         var deleted = update.State == UpdateState.Deleted ? (await grains.Update(update.Id).GetDeleted(it.By, cancellation)).Value : null;
         return await renderer.Desk<RemovedItemPage>(it.At, new RemovedItemModel(update, deleted?.ErasedAt));
     }

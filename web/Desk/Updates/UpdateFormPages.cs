@@ -14,6 +14,7 @@ using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Layout;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
+using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
@@ -46,7 +47,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     [
         new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
         new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
-        new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write))
+        new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor,
+            UnlessAnnouncement(editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write)))
             { Buttons = ["publiser", "na", "uten", "vis"], TakesFiles = true },
     ];
 
@@ -59,6 +61,12 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private async Task<DeskResponse> Show(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
         var found = await grains.Update(id).Get(it.By, cancellation);
+        if (found.Value is { } own && own.Owner == it.Organisation && await ActivityOf(it, cancellation) is { } activity)
+        {
+            await MarkRead(it, own, cancellation);
+            return await renderer.Desk<AnnouncementPage>(it.At, new AnnouncementModel(own, activity));
+        }
+
         if (found.Refusal?.Code == "update.deleted" || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == it.Organisation))
         {
             return DeskResponse.To($"{it.At.Home}/saker/{id}/fjernet");
@@ -198,6 +206,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var changes = await Task.WhenAll((await grain.ChangesFor(request.By, request.Organisation, cancellation)).OrEmpty()
             .Select(async it => it with { Runs = await grains.VersionQueries.AsRead(it.Runs, cancellation) }));
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.At.Words.HasNewContent : null;
-        return await renderer.Desk<InvitationPage>(request.At.With(overtaken), new InvitationModel(update, accepted, [.. changes]));
+        InvitationModel model = new(update, accepted, [.. changes], await ActivityOf(request, cancellation));
+        return await renderer.Desk<InvitationPage>(request.At.With(overtaken), model);
     }
 }

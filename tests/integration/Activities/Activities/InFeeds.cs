@@ -118,6 +118,28 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
+    public async Task keeps_added_labels_when_a_message_of_an_earlier_release_is_delivered(DatabaseKind kind)
+    {
+        await using var database = await Databases.Fresh(kind);
+        await using var silo = await SiloHost.Start(database);
+        await Arranged(silo, conference);
+        var withoutTopics = ActivityChange.None with { Profile = conference.Profile with { Topics = [] } };
+        Assert.True((await There(silo).Change(Does(Sagatun), null, withoutTopics, none)).Succeeded);
+        await Delivered(silo);
+
+        // As before that delivery, with a tag from staff. Such a message does not name the topic that was given up.
+        UpdateChange outdated = new(Texts: null, ["hope"], ["jul"], Networks: null, Invite: null);
+        Assert.True((await silo.Grains.Update(told).Revise(Does(Sagatun), outdated, none)).Succeeded);
+        const string Message = """{"joined":[],"left":[]}""";
+        var stream = $"activity/a:{id}";
+        var undelivered = Statement.Of($"INSERT INTO untold VALUES ({stream}, 1, {Message}, {TestClock.Now})");
+        await silo.Get<IEventStore>().Write([undelivered], TestClock.Now, none);
+
+        var content = (await Update(silo)).Content;
+        Assert.Equal(("jul", 0), (content.Tags.Single(), content.Topics.Length));
+    }
+
+    [Theory, OnDatabases]
     public async Task does_not_come_back_where_staff_withdrew_it(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);

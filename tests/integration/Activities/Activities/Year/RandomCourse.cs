@@ -36,7 +36,7 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
             location = new { kind = "house", centre = Centre }, pools = new { physical = new { capacity = Plan.Seats } },
             signUpUntil = "2099-01-01",
         })).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"{Path}/confirm", new { announce = false }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Post($"{Path}/confirm", null, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"{Path}/open", null, anyVersion)).IsStatus(200);
         await SignUp(byMail: true);
         await SignUp(byMail: false);

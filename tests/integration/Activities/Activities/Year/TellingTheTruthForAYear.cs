@@ -15,7 +15,10 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Activities.Year;
 
-/// <summary>After each random step, the agenda, the calendar, the list, and each participant's page and e-mail or task say what is true.</summary>
+/// <summary>
+/// After each random step, the agenda, the calendar, the announcement, the list, and each participant's page and e-mail
+/// or task say what is true.
+/// </summary>
 public class TellingTheTruthForAYear
 {
     [Theory, OnDatabases]
@@ -39,6 +42,7 @@ public class TellingTheTruthForAYear
         var clock = gateway.Clock;
         var stride = 364 / steps;
         RandomCourse? course = null;
+        RandomAnnouncement announcement = null!;
         var sequence = 0;
         for (var step = 0; step < steps; step++)
         {
@@ -49,9 +53,17 @@ public class TellingTheTruthForAYear
                 course = new(gateway, random);
                 sequence = 0;
                 await course.Open([.. Enumerable.Range(1, 5).Select(it => today.AddDays((it * 5 * stride) + 1))]);
+                announcement = new(gateway, course, random);
+                await announcement.Open();
             }
 
             await Settle(gateway, course);
+            var sent = gateway.Post.Sent.Count();
+            await announcement.Step();
+            await Settle(gateway, course);
+            await announcement.Check(today);
+            Assert.Empty(gateway.Post.Sent.Skip(sent));
+
             var before = course.Plan.Summary(today);
             clock.Now += TimeSpan.FromMinutes(1);
             await course.Step(today);
@@ -61,6 +73,7 @@ public class TellingTheTruthForAYear
             Assert.True(next > sequence || (next == sequence && before == course.Plan.Summary(today)), "SEQUENCE rises with each difference");
             sequence = next;
             await CheckGuests(gateway, course, today);
+            await announcement.Check(today);
         }
     }
 
@@ -70,6 +83,7 @@ public class TellingTheTruthForAYear
         var rows = gateway.Services.GetRequiredService<IReadModel>();
         await course.Grain.Act(default);
         await grains.HouseWatch.CatchUp(default);
+        await Waiting.Until(() => course.Grain.Tell(default));
         await Waiting.Until(async () =>
         {
             await grains.Mailer.Start(default);

@@ -1,0 +1,141 @@
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Gathers what an activity asks of its announcement, and sends that as one command.</summary>
+internal sealed class ActivityAnnouncer(
+    IGrainFactory grains, IEventStore store, AgendaSourcesCopy agenda, AnnouncementLog log, TimeProvider clock)
+    : ISingleton
+{
+    /// <summary>Delivers the message of a version, with the activity as it is now.</summary>
+    public async Task Announce(
+        ActivityId id, IJournal<Activity, ActivityEvent> journal, long version, AnnounceActivity message)
+    {
+        var activity = journal.Durable.State;
+        var text = await TextOf(journal.Stream, activity, await DaysInDoubt(id, activity));
+        Announcement wanted = new(activity.Owner, text)
+        {
+            State = UpdateState.Published,
+            Labels = await AllowedLabels(activity),
+            Dropped = message.Dropped ?? await FormerLabels(journal),
+            RemovedFrom = [.. activity.Removals.Select(it => it.Network)],
+            Parties = [.. activity.NamedOrganisers],
+            Members = [.. activity.NamedOrganisers.Except(activity.Centres)],
+            Joined = message.Joined,
+            Left = message.Left,
+            ReplacesEdits = true,
+            ErasesEarlier = message.ErasesEarlier,
+        };
+
+        // It can have been unlisted and listed again since the last delivery.
+        var reason = new AnnouncementWords(text.Language).IsUnlisted;
+        foreach (var earlier in ActivityAnnouncement.IdsFor(id, activity).SkipLast(1))
+        {
+            await Send(id, earlier, $"{version}", wanted with { State = UpdateState.Withdrawn, Reason = reason });
+            wanted = await Inherit(wanted, earlier);
+        }
+
+        if (activity.IsListed)
+        {
+            await Send(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{version}", wanted);
+        }
+    }
+
+    /// <summary>Renews only the text. An edit stays, unless changed days mean that people have to ring first.</summary>
+    public async Task Reword(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
+    {
+        var activity = journal.Durable.State;
+        if (!activity.IsAnnounced || !activity.IsListed)
+        {
+            return;
+        }
+
+        var inDoubt = await DaysInDoubt(id, activity);
+        Announcement wanted = new(activity.Owner, await TextOf(journal.Stream, activity, inDoubt))
+        {
+            ReplacesEdits = haveDaysChanged && inDoubt.Length > 0,
+        };
+
+        // Names change without a new version of the activity, and a repetition changes nothing.
+        await Send(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{Guid.NewGuid():N}", wanted);
+    }
+
+    private static async Task<SourceLabels> FormerLabels(IJournal<Activity, ActivityEvent> journal)
+    {
+        var labels = SourceLabels.None;
+        await foreach (var (_, activity) in journal.History(CancellationToken.None))
+        {
+            labels = labels.Union(AnnounceActivity.LabelsOf(activity));
+        }
+
+        return labels.Except(AnnounceActivity.LabelsOf(journal.Durable.State));
+    }
+
+    private Task Send(ActivityId id, UpdateId update, string occasion, Announcement wanted)
+    {
+        var command = AnnouncementLog.CommandOf(id.Value, $"{occasion}:{update}");
+        return grains.Update(update).Follow(command, wanted, CancellationToken.None);
+    }
+
+    /// <summary>A no to an earlier announcement also holds for the next one.</summary>
+    private async Task<Announcement> Inherit(Announcement wanted, UpdateId earlier)
+    {
+        if (await log.IsWithdrawnByStaff(earlier, CancellationToken.None))
+        {
+            wanted = wanted with { State = UpdateState.Unknown };
+        }
+
+        var update = (await grains.Update(earlier).Get(Caller.System, CancellationToken.None)).Value;
+        var refusing = (update?.Centres ?? []).Where(it => it.Consent == ConsentState.Withdrawn).Select(it => it.Id);
+        return wanted with
+        {
+            Parties = wanted.Parties.RemoveRange(refusing.Except(wanted.Joined)),
+            RemovedFrom = [.. wanted.RemovedFrom.Union((update?.Removals ?? []).Select(it => it.Network))],
+        };
+    }
+
+    /// <summary>An announcement enters a network only if its owner may publish there.</summary>
+    private async Task<SourceLabels> AllowedLabels(Activity activity)
+    {
+        var labels = AnnounceActivity.LabelsOf(activity);
+        if (activity.IsOfMember || labels.Networks.IsEmpty)
+        {
+            return labels;
+        }
+
+        var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
+        var open = standings.Where(it => it is { Exists: true, IsClosed: false, IsMember: true });
+        return labels with { Networks = [.. open.Select(it => it.Id)] };
+    }
+
+    private async Task<DateOnly[]> DaysInDoubt(ActivityId id, Activity activity)
+    {
+        var sources = await agenda.Current(CancellationToken.None);
+        var placed = sources.Placed(ActivityViews.Of(id, activity, reason: null, Caller.Public));
+        var now = clock.Now();
+        var coming = ActivityOccurrences.Of(placed, now).Where(it => it.Ends > now);
+        return [.. coming.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day)];
+    }
+
+    private async Task<UpdateText> TextOf(string stream, Activity activity, DateOnly[] inDoubt)
+    {
+        string? reason = null;
+        if (activity is { Reshaping: not null, ReasonHash: { } hash })
+        {
+            reason = (await store.ReadTexts(stream, [hash], CancellationToken.None)).GetValueOrDefault(hash)?.Body;
+        }
+
+        string? house = null;
+        if (activity.Facts!.Profile.Location?.Centre is { } centre)
+        {
+            house = (await grains.NamesOf([centre], CancellationToken.None))[0];
+        }
+
+        var organisers = await grains.NamesOf(activity.NamedOrganisers, CancellationToken.None);
+        return ActivityAnnouncement.Of(activity, organisers, reason, house, inDoubt);
+    }
+}

@@ -1,0 +1,162 @@
+using System.Collections.Immutable;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Decides how an announcement follows its source. Pure. It returns events, and so cannot refuse.</summary>
+/// <param name="wanted">What the source asks for.</param>
+/// <param name="sourceTexts">The texts that the source has written so far. Any other is an edit by staff.</param>
+/// <param name="now">The current time.</param>
+internal sealed class AnnouncementDecision(
+    Announcement wanted, ImmutableArray<TextHash> sourceTexts, DateTimeOffset now)
+{
+    /// <summary>The reason, in case the announcement is withdrawn.</summary>
+    private readonly StoredText _reason = WrittenText.Of("", wanted.Reason ?? "Nettverket har tatt ut saken.");
+
+    public ImmutableArray<UpdateEvent> Decide(Update update)
+    {
+        Func<Update, IEnumerable<UpdateEvent>>[] steps = [RemoveNetworks, Withdraw, Write, Consent, Publish];
+        ImmutableArray<UpdateEvent> events = [.. Create(update)];
+        foreach (var step in steps)
+        {
+            var current = update.With(events);
+            if (current.State is UpdateState.Unknown or UpdateState.Withdrawn)
+            {
+                break;
+            }
+
+            events = events.AddRange(step(current));
+        }
+
+        return events;
+    }
+
+    /// <summary>The texts to store. One that no event names could never be erased.</summary>
+    public ImmutableArray<StoredText> TextsOf(Update after)
+    {
+        ImmutableArray<StoredText> texts = [TextFor(after), _reason];
+        return texts.RemoveAll(text => text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash));
+    }
+
+    private IEnumerable<UpdateEvent> Create(Update update)
+    {
+        if (update.State != UpdateState.Unknown || wanted.State is not (UpdateState.Draft or UpdateState.Published))
+        {
+            yield break;
+        }
+
+        var content = Labelled(update) with { Texts = [HashFor(update)] };
+        var isOfMember = wanted.Members.Contains(wanted.Owner);
+        if (!isOfMember || !content.Networks.IsEmpty)
+        {
+            var published = wanted.FirstPublished?.ToUniversalTime();
+            yield return new UpdateDrafted(wanted.Owner, content, published, now, OfMember: isOfMember ? true : null);
+        }
+    }
+
+    private IEnumerable<UpdateEvent> RemoveNetworks(Update update) =>
+        update.Said.Networks.Intersect(wanted.RemovedFrom).Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
+
+    private IEnumerable<UpdateEvent> Withdraw(Update update)
+    {
+        var needsNetwork = update.IsOfMember || update.IsForMembers;
+        if (wanted.State == UpdateState.Withdrawn || (needsNetwork && Labelled(update).Networks.IsEmpty))
+        {
+            yield return new UpdateWithdrawn(_reason.Hash, now, AtSource: true);
+        }
+    }
+
+    private IEnumerable<UpdateEvent> Write(Update update)
+    {
+        var content = Labelled(update) with { Texts = Texts(update) };
+        if (content.Equals(update.Said))
+        {
+            yield break;
+        }
+
+        yield return update.State == UpdateState.Published
+            ? new UpdateRevised(update.Revision + 1, content, now, AtSource: true, Kind: UpdateChangeKind.Automatic)
+            : new UpdateEdited(content, AtSource: true, Kind: UpdateChangeKind.Automatic);
+    }
+
+    private IEnumerable<UpdateEvent> Consent(Update update)
+    {
+        foreach (var party in wanted.Left.Except(wanted.Parties).Intersect(update.Others.Parties))
+        {
+            yield return new ConsentGiven(party, ConsentState.Withdrawn);
+        }
+
+        var parties = wanted.Parties.Remove(update.Owner);
+        foreach (var unasked in parties.Where(it => update.Others.Of(it) is null).GroupBy(wanted.Members.Contains))
+        {
+            yield return new CentresInvited([.. unasked], AreMembers: unasked.Key ? true : null);
+        }
+
+        foreach (var party in parties.Except(update.Accepted))
+        {
+            if (wanted.Joined.Contains(party) || update.Others.Of(party) is null or ConsentState.Invited)
+            {
+                yield return new ConsentGiven(party, ConsentState.Accepted);
+            }
+        }
+    }
+
+    private IEnumerable<UpdateEvent> Publish(Update update)
+    {
+        if (wanted.State == UpdateState.Published && update.State is UpdateState.Draft or UpdateState.Inviting)
+        {
+            yield return new UpdatePublished(update.FirstPublished ?? now);
+        }
+    }
+
+    private ContentHashes Labelled(Update update)
+    {
+        SourceLabels current = new(update.Said.Topics, update.Said.Tags, update.Said.Networks);
+        var labels = wanted.Labels.Union(current.Except(wanted.Dropped));
+        var networks = labels.Networks.Except(update.RemovedFrom).Except(wanted.RemovedFrom);
+        if (update.IsForMembers)
+        {
+            // Staff chose who may read it.
+            networks = networks.Intersect(current.Networks);
+        }
+
+        return update.Said with
+        {
+            Topics = labels.Topics,
+            Tags = [.. labels.Tags.Take(UpdateContentLimits.TagsItems)],
+            Networks = [.. networks],
+        };
+    }
+
+    private ImmutableArray<TextHash> Texts(Update update)
+    {
+        // An edit can repeat the words that are erased.
+        if (wanted.ReplacesEdits || wanted.ErasesEarlier)
+        {
+            return [HashFor(update)];
+        }
+
+        var unedited = update.Readable.Intersect(sourceTexts).FirstOrDefault(it => it.Language == wanted.Text.Language);
+        return unedited is null ? update.Said.Texts : update.Said.Texts.Replace(unedited, HashFor(update));
+    }
+
+    private TextHash HashFor(Update update) => new(wanted.Text.Language, TextFor(update).Hash);
+
+    /// <summary>
+    /// A source can return to what an erased revision said, such as its first date. That hash stays erased, also in
+    /// backups, so trailing line breaks give the text another one.
+    /// </summary>
+    private StoredText TextFor(Update update)
+    {
+        var title = string.Concat(wanted.Text.Title.Select(it => char.IsControl(it) ? ' ' : it));
+        var body = wanted.Text.Body;
+        while (update.IsRedacted(WrittenText.Hash(title, body)))
+        {
+            body += "\n";
+        }
+
+        return WrittenText.Searched(title, body);
+    }
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Follows the activity or joint text that the update announces.</summary>
+internal sealed partial class UpdateGrain
+{
+    public async Task Follow(Command command, Announcement announcement, CancellationToken cancellation)
+    {
+        active.Use();
+        var sourceTexts = announcement.ReplacesEdits ? [] : await history.SourceTexts(Id, cancellation);
+        AnnouncementDecision decision = new(announcement, sourceTexts, Clock.Now());
+        var outcome = await RecordAndErase(
+            command, it => decision.Decide(it), Plan,
+            it => (it.Writings, it.State, it.Redactions.Length, it.Said.Networks.Length, it.Comments.LastOrDefault()),
+            cancellation);
+        if (!outcome.Succeeded)
+        {
+            // Another delivery has the same command in progress.
+            throw new StorageException(outcome.Refusal.Code, outcome.Refusal.Detail);
+        }
+
+        if (announcement.ErasesEarlier && outcome.Value.State.State == UpdateState.Withdrawn)
+        {
+            await GrainFactory.Recommendations(Id).Erase(command.Step("recommendations"), cancellation);
+        }
+
+        async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
+        {
+            var after = before.With(events);
+            var texts = decision.TextsOf(after);
+            if (!announcement.ErasesEarlier)
+            {
+                return new(Decision.AlreadySo, AppendExtras.Silent with { Texts = texts });
+            }
+
+            var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
+            var redactions = await RedactionsAtSource(after, reason.Hash, cancellation);
+            AppendExtras extras = new(texts.Add(reason), [.. redactions.SelectMany(StatementsOf)], RememberNothing: true);
+            return new(redactions.ToImmutableArray<UpdateEvent>(), extras);
+        }
+    }
+
+    private async Task<TextsRedacted[]> RedactionsAtSource(
+        Update update, string reasonHash, CancellationToken cancellation)
+    {
+        if (update.State != UpdateState.Withdrawn)
+        {
+            return await EarlierRedactions(update, revision: null, reasonHash, cancellation);
+        }
+
+        // A withdrawn announcement cannot be corrected, so nothing of it is kept.
+        var emptied = update with { Said = Update.None.Said };
+        var earlier = await EarlierRedactions(emptied, revision: null, reasonHash, cancellation);
+        var redactions = Array.ConvertAll(earlier, it => it with { OfDrafts = null });
+        var comments = await history.CommentsOf(centre: null, cancellation);
+        history.Forget(comments);
+        return comments.IsEmpty ? redactions : [.. redactions, TextsRedacted.Comments(comments, Clock.Now())];
+    }
+}

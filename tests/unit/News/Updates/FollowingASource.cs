@@ -1,0 +1,109 @@
+using NetworkBackend.Feeds;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Tests.Updates;
+
+public class FollowingASource
+{
+    private static readonly DateTimeOffset now = new(2026, 11, 3, 12, 0, 0, TimeSpan.Zero);
+    private static readonly OrganisationId owner = new("sagatun"), partner = new("kbt");
+    private static readonly NetworkId own = new("eget"), added = new("annet");
+    private static readonly TextHash edit = new("nb", "edited");
+
+    private static readonly Announcement invitation = new(owner, new("nb", "Middag", "Kom."))
+    {
+        State = UpdateState.Published, Labels = new(["hope"], ["mat"], [own]), Parties = [partner], ReplacesEdits = true,
+    };
+
+    private static readonly Announcement cancellation = invitation with { Text = new("nb", "Avlyst: Middag", "Sykdom.") };
+    private static readonly Update published = Follow(Update.None, invitation);
+
+    [Fact]
+    public void keeps_a_cancellation_in_the_feeds_that_staff_added()
+    {
+        var labelled = published with { Said = published.Said with { Networks = [own, added], Topics = ["hope", "x"] } };
+        var cancelled = Follow(labelled, cancellation);
+        Assert.Equal(HashOf(cancellation), cancelled.Readable.Single());
+        Assert.True(cancelled.Feeds.SetEquals(labelled.Feeds));
+    }
+
+    [Fact]
+    public void drops_only_the_labels_that_the_source_gave_up()
+    {
+        var labelled = published with { Said = published.Said with { Tags = ["mat", "jul"] } };
+        var content = Follow(labelled, invitation with { Labels = SourceLabels.None, Dropped = invitation.Labels }).Said;
+        Assert.Equal(("jul", 0, 0), (content.Tags.Single(), content.Topics.Length, content.Networks.Length));
+    }
+
+    [Fact]
+    public void withdraws_a_members_announcement_only_with_its_last_network()
+    {
+        var ofMember = Follow(Update.None, invitation with { Members = [owner] });
+        var removal = cancellation with { RemovedFrom = [own], Members = [owner] };
+        var inTwo = Follow(ofMember with { Said = ofMember.Said with { Networks = [own, added] } }, removal);
+
+        Assert.Contains(FeedId.OfNetwork(added), inTwo.Feeds);
+        Assert.Equal(HashOf(cancellation), inTwo.Readable.Single());
+        Assert.Equal(UpdateState.Withdrawn, Follow(ofMember, removal).State);
+        Assert.Equal(UpdateState.Unknown, Follow(Update.None, removal).State);
+    }
+
+    [Fact]
+    public void stays_out_of_a_network_that_removed_only_the_announcement() =>
+        Assert.Empty(Follow(published.With(new UpdateNetworkRemoved(own, null)), cancellation).Said.Networks);
+
+    [Fact]
+    public void stores_no_text_for_a_withdrawn_announcement()
+    {
+        var withdrawn = published.With(new UpdateWithdrawn("reason", now));
+        Assert.Same(withdrawn, Follow(withdrawn, cancellation));
+        Assert.Empty(new AnnouncementDecision(cancellation, [], now).TextsOf(withdrawn));
+    }
+
+    [Fact]
+    public void keeps_a_withdrawn_consent_until_the_party_joins_again()
+    {
+        var refused = published.With(new ConsentGiven(partner, ConsentState.Withdrawn));
+        Assert.Empty(Follow(refused, cancellation).Accepted);
+        Assert.Single(Follow(refused, cancellation with { Joined = [partner] }).Accepted);
+    }
+
+    [Theory, InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
+    public void keeps_an_edit_unless_the_source_changes_or_erases(bool replaces, bool erases, bool stays)
+    {
+        var edited = published with { Said = published.Said with { Texts = [edit] } };
+        var after = Follow(edited, cancellation with { ReplacesEdits = replaces, ErasesEarlier = erases });
+        Assert.Equal(stays ? edit : HashOf(cancellation), after.Readable.Single());
+    }
+
+    [Fact]
+    public void can_return_to_the_words_of_an_erased_revision()
+    {
+        TextsRedacted erasure = new(1, ["nb"], [HashOf(invitation).Hash], "reason", now);
+        var resumed = Follow(Follow(published, cancellation).With(erasure), invitation);
+        Assert.NotEqual(HashOf(cancellation), Assert.Single(resumed.Readable));
+    }
+
+    [Theory, InlineData(1), InlineData(2), InlineData(3)]
+    public void completes_what_an_earlier_release_left_half_done(int steps)
+    {
+        var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None);
+        var completed = Follow(Update.None.With(events[..steps]), invitation);
+        Assert.Equal((UpdateState.Published, ConsentState.Accepted), (completed.State, completed.Others.Of(partner)));
+    }
+
+    private static TextHash HashOf(Announcement wanted) => new("nb", WrittenText.Hash(wanted.Text.Title, wanted.Text.Body));
+
+    /// <summary>Also checks that a repetition changes nothing.</summary>
+    private static Update Follow(Update update, Announcement wanted)
+    {
+        AnnouncementDecision decision = new(wanted, [HashOf(invitation)], now);
+        var after = update.With(decision.Decide(update));
+        Assert.Empty(decision.Decide(after));
+        return after;
+    }
+}
