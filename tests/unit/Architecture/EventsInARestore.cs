@@ -9,6 +9,7 @@ public class EventsInARestore
     private const string RepeatedAsRemoval = """
         activity: changed organiser_declined organiser_withdrew reshaped seats_changed door_link_made
         activity: door_link_withdrawn member_answered network_removed private_link_replaced
+        activity: schedule_changed closing_overruled
         centre: closed
         consultation: network_removed response_abandoned verdict_given party_left lead_changed
         hours: written
@@ -42,9 +43,10 @@ public class EventsInARestore
 
     /// <summary>People enter these again, or the server derives them from what is repeated.</summary>
     private const string Lost = """
+        activity: counted schedule_lost schedule_confirmed
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
-        activity: message_sent private_link_shown schedule_changed participants_notified
+        activity: message_sent private_link_shown participants_notified
         activity: participant_contacted repeats_converted members_invited removal_seen
         centre: created changed reopened
         consultation: discovered changed opened closed removal_seen response_begun section_written
