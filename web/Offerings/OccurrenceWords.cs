@@ -76,6 +76,8 @@ internal static class OccurrenceWords
                 "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
                 "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
                 "We have had a technical fault, so the time and place may have changed."],
+            OccurrenceCause.HostDeclined =>
+                words["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The place is not settled."],
             OccurrenceCause.Unchecked => words.DoubtMeans,
             _ => null,
         };

@@ -89,6 +89,7 @@ internal static class OfferingWords
         public string HowToCome(OfferingView it, DateOnly today) => it switch
         {
             { State: OfferingState.Paused } => words.TakesABreak,
+            { IsHouseDeclined: true } => words.RingBefore,
             _ when it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
             _ => words.Of(it.Way) ?? words.RingBefore,
         };

@@ -20,7 +20,8 @@ internal static class OfferingsOnPages
 
     /// <summary>True if people can just come, and somebody has confirmed it lately.</summary>
     public static bool IsForAnybody(this OfferingView it, DateOnly today) =>
-        it is { State: OfferingState.Published, Facts.Access: OfferingAccess.WalkIn } && !it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
+        it is { State: OfferingState.Published, Facts.Access: OfferingAccess.WalkIn, IsHouseDeclined: false }
+        && !it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
 
     /// <summary>
     /// Where to go in one line: the centre and the town, or the house if it is in another town than the centre. On the centre's own page its name would say

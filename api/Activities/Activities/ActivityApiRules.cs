@@ -92,6 +92,10 @@ internal static class ActivityApiRules
 
     public static ApiRule Rejoining => new([ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity], """
         Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
+
+        Partners, and the centre whose house a confirmed activity names, answer with the same two requests. Without an
+        invitation, accepting makes nobody an organiser. See
+        [Partners and hosts](/docs/manual/api/activities#partners-and-hosts).
         """);
 
     public static ApiRule RepeatedRows => new([ActivityOperations.RegisterSeveral, ActivityOperations.Register], """

@@ -9,7 +9,7 @@ internal static class ActivityOperations
     private static readonly Access editorsOfOwner = Access.Of(Role.Editor, "the activity's owner");
     private static readonly Access editorsOfOrganisers = Access.Of(Role.Editor, "a centre that arranges the activity");
     private static readonly Access editorsOfOrganisersOrPartners = Access.Of(Role.Editor, "a centre or partner that organises the activity");
-    private static readonly Access editorsOfInvited = Access.Of(Role.Editor, "the centre that was asked");
+    private static readonly Access editorsOfInvited = Access.Of(Role.Editor, "the organisation that was asked or named");
     private static readonly Access editorsOfOrganisersOrOneself = Access.Of(Role.Editor, "a centre that arranges the activity") with { Oneself = true };
 
     public static Operation ProposeActivity { get; } = Operation.Write(
@@ -27,7 +27,8 @@ internal static class ActivityOperations
         "acceptActivity", "Accepts an invitation to organise an activity, or a change that another organiser made.",
         "activities.write").For(editorsOfInvited);
     public static Operation LeaveActivity { get; } = Operation.Write(
-        "leaveActivity", "Declines an invitation to arrange an activity, or withdraws a centre from it.", "activities.write").For(editorsOfInvited);
+        "leaveActivity", "Declines an invitation to arrange an activity, or withdraws an organiser, partner or host.",
+        "activities.write").For(editorsOfInvited);
     public static Operation ConfirmActivity { get; } = Operation.Change(
         "confirmActivity",
         "Confirms and publishes an activity, and announces it in a joint update, "

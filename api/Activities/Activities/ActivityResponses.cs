@@ -143,7 +143,7 @@ internal sealed partial record ActivityResponse(
         Url: it.Profile.Url,
         Funding: it.Profile.Funding,
         Topics: it.Profile.Topics,
-        Partners: [.. it.Profile.Partners.Select(PartnerRecord.From)],
+        Partners: [.. (it.IsFull ? it.Profile.Partners : it.ShownPartners()).Select(PartnerRecord.From)],
         Programme: [.. it.Programme.Select(SessionResponse.From)],
         Organisers: [.. it.Organisers.ExceptBy(it.Members.Select(one => one.Id), one => one.Id).Select(ConsentResponse.From)],
         Pools: new(PoolResponse.From(it.Pools, AttendanceMode.Physical), PoolResponse.From(it.Pools, AttendanceMode.Digital)),

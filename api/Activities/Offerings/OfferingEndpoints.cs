@@ -9,6 +9,7 @@ using NetworkBackend.Api.Http.Writes;
 using NetworkBackend.Api.Selections;
 using NetworkBackend.Api.Weekly;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 
@@ -37,6 +38,7 @@ internal sealed class OfferingEndpoints : IEndpoints
         group.MapPost("/{id}/end", End).Is(OfferingOperations.EndOffering);
         group.MapPost("/{id}/redactions", Redact).Is(OfferingOperations.RedactOffering);
         group.MapPost("/{id}/check", Check).Is(OfferingOperations.CheckOffering);
+        group.MapPost("/{id}/hosts/{centre}", AnswerAsHost).Is(OfferingOperations.AnswerAsHost);
         group.MapPut("/{id}/dates/{date}", PutDate).Is(OfferingOperations.PutOfferingDate);
         group.MapDelete("/{id}/dates/{date}", DeleteDate).Is(OfferingOperations.DeleteOfferingDate);
     }
@@ -120,6 +122,13 @@ internal sealed class OfferingEndpoints : IEndpoints
     private static async Task<ApiResult<OfferingResponse>> Check(
         OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Offering(id).Check(write.Command, cancellation)).ToResult(OfferingResponse.Of);
+
+    private static async Task<ApiResult<HostAnswerResponse>> AnswerAsHost(
+        OfferingId id, OrganisationId centre, Write<HostAnswer> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var answer = await grains.Offering(id).AnswerAsHost(write.Command, centre, write.Body.Agrees, cancellation);
+        return answer.ToResult(agrees => new HostAnswerResponse(agrees));
+    }
 
     private static async Task<ApiResult<OfferingResponse>> PutDate(
         OfferingId id, string date, Write<OfferingDateChange> write, IGrainFactory grains, CancellationToken cancellation) =>

@@ -24,6 +24,9 @@ internal static class OfferingOperations
     public static Operation RedactOffering { get; } = Operation.Write(
         "redactOffering", "Permanently removes the texts of an offering that has ended.", Scope).For(editors);
     public static Operation CheckOffering { get; } = Operation.Write("checkOffering", "Confirms that an offering is still right.", Scope).For(editors);
+    public static Operation AnswerAsHost { get; } = Operation.Write(
+        "answerAsHost", "Says whether another centre's offering may be in a centre's house.", Scope)
+        .For(Access.Of(Role.Editor, "the centre whose house it names"));
     public static Operation PutOfferingDate { get; } = Operation.Write(
         "putOfferingDate", "Cancels an offering on one day, or gives that day other times.", Scope).For(editors);
     public static Operation GetCalendarOfOffering { get; } = Operation.Read("getCalendarOfOffering", "Returns an offering for a participant's own calendar.");

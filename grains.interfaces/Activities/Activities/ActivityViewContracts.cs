@@ -136,6 +136,13 @@ public sealed partial record ActivityView(
     [Id(12)]
     public ActivityDoubts Doubts { get; init; } = ActivityDoubts.None;
 
+    /// <summary>The partners and hosts that have said no. Of these, only a commissioner stays in the profile.</summary>
+    [Id(20)]
+    public ImmutableArray<OrganisationId> Declined { get; init; } = [];
+
+    /// <summary>The partners that the public reads of.</summary>
+    public ImmutableArray<ActivityPartner> ShownPartners() => Profile.Partners.RemoveAll(it => Declined.Contains(it.Id));
+
     /// <summary>Centres and members, the owner first. Only <see cref="Organisers"/> can see participants.</summary>
     public ImmutableArray<CentreConsent> OrganisersAndMembers() => [.. Organisers.UnionBy(Members, it => it.Id)];
 }

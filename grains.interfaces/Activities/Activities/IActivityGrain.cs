@@ -72,11 +72,15 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Sends an address its private links in one e-mail, at most once in 24 hours. Nothing tells whether it has any.</summary>
     [Alias("resend-link")] Task ResendLink(string email, CancellationToken cancellation);
 
-    /// <summary>Accepts the invitation for a centre. Idempotent.</summary>
+    /// <summary>Accepts an invitation, and agrees to be named as partner or host. Idempotent.</summary>
     [Alias("accept")] Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation);
 
-    /// <summary>Declines the invitation for a centre, or withdraws the centre as organiser.</summary>
+    /// <summary>Declines an invitation, or withdraws an organisation as organiser, partner and host.</summary>
     [Alias("leave")] Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation);
+
+    /// <summary>Answers only as partner or host, which makes nobody an organiser. Idempotent.</summary>
+    [Alias("answer-mention")]
+    Task<Refusal?> AnswerMention(Command command, OrganisationId organisation, bool agrees, CancellationToken cancellation);
 
     /// <summary>Records that an organiser has seen a change of format or schedule. Does nothing for an older revision.</summary>
     [Alias("acknowledge")] Task<Outcome<ActivityView>> Acknowledge(

@@ -42,6 +42,9 @@ public enum OccurrenceCause
 
     /// <summary>A restore has lost a change of its time or place, and staff have not entered them again.</summary>
     ScheduleLost,
+
+    /// <summary>The centre in whose house it is has said no.</summary>
+    HostDeclined,
 }
 
 /// <summary>What somebody does to take part.</summary>

@@ -173,6 +173,10 @@ public sealed partial record OfferingView(
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("offering", "/v1/offerings/{id}", "offering.changed", "offering.ended", "offering.published");
 
+    /// <summary>True if the centre in whose house it is has said no.</summary>
+    [Id(0)]
+    public bool IsHouseDeclined { get; init; }
+
     /// <summary>What somebody does to take part.</summary>
     public WayToJoin Way => Facts switch
     {
@@ -242,6 +246,10 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Confirms that all of it is still right today. Idempotent.</summary>
     [Alias("check")] Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
+
+    /// <summary>Says whether it may be in a centre's house. For that centre's editors. Idempotent.</summary>
+    [Alias("answer-as-host")]
+    Task<Outcome<bool>> AnswerAsHost(Command command, OrganisationId centre, bool agrees, CancellationToken cancellation);
 
     /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
     [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);

@@ -51,13 +51,18 @@ public sealed partial record WaitingTask(
     [Id(6)]
     public int? Change { get; init; }
 
+    /// <summary>The key of the mention, for tasks about being named. An unlisted item has no id here.</summary>
+    [Id(10)]
+    public string? Mention { get; init; }
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
     public string Name => Change is null ? $"{Type} {Subject}" : $"{Type} {Subject} {Change}";
 
-    private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value;
+    private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value
+        ?? Mention;
 
     /// <summary>Returns the path of its page at the desk.</summary>
     public string AddressFor(OrganisationId organisation) => $"/desk/{organisation}/" + this switch
@@ -69,6 +74,7 @@ public sealed partial record WaitingTask(
         { Consultation: { } consultation } => $"svar/{consultation}",
         { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } => $"aktiviteter/{activity}/folk",
         { Activity: { } activity, Type: WaitingTypes.Untold or WaitingTypes.Duplicate } => $"aktiviteter/{activity}/folk",
+        { Mention: not null } => "aktiviteter/andre",
         { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
         { Activity: { } activity } => $"aktiviteter/{activity}",
         { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
@@ -171,6 +177,12 @@ public static class WaitingTypes
     /// <summary>Settle whether something takes place, about which people are asked to ring first.</summary>
     public const string RingFirst = "agenda.ring_first";
 
+    /// <summary>Agree or say no to being named as a partner of an activity.</summary>
+    public const string NamedPartner = "agenda.named_partner";
+
+    /// <summary>Agree or say no to another organisation's activity or offering in the centre's house.</summary>
+    public const string NamedHost = "agenda.named_host";
+
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
 
@@ -216,7 +228,7 @@ public static class WaitingTypes
         Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
-        Joined, Resumed, HearingMoved, RingFirst];
+        Joined, Resumed, HearingMoved, RingFirst, NamedPartner, NamedHost];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -38,7 +38,8 @@ internal sealed partial record Activity
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
         // Members agreed to this activity only, and so did a centre that lends its house to a member.
         profile = profile with { Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)) };
-        profile = IsOfMember && profile.Location?.Centre is not null ? profile with { Place = null, Location = null } : profile;
+        profile = profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house))
+            ? profile with { Place = null, Location = null } : profile;
         profile = owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
         return (new(
             owner, profile, Format, new(new(starts, null), new(end, null), null),

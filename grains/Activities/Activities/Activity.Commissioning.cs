@@ -11,7 +11,7 @@ namespace NetworkBackend.Activities;
 /// </summary>
 internal sealed partial record Activity
 {
-    private IEnumerable<OrganisationId> Commissioners => With(PartnerRole.Commissioner, Facts?.Profile);
+    private IEnumerable<OrganisationId> Commissioners => OrganiserList.Commissioners;
 
     /// <summary>True for staff of a service that asked for the activity. Texts for participants only are not for them, even if they have a seat.</summary>
     private bool IsCommissioner(Caller by) => Commissioners.Any(it => it == by.Organisation);

@@ -22,7 +22,8 @@ internal sealed partial record Activity
         var events = decision.Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it).ToList();
         var before = PlacedIn(surroundings);
         var after = With(events);
-        if (before.Place.House is { } house && after.Facts!.Profile == Facts!.Profile && !after.Organisers.Contains(house))
+        var keepsPlace = (after.Facts!.Profile.Place, after.Facts.Profile.Location) == (Facts!.Profile.Place, Facts.Profile.Location);
+        if (before.Place.House is { } house && keepsPlace && !after.Organisers.Contains(house))
         {
             // Addresses are matched only with those of organisers, so the house is stored when its centre leaves.
             events.AddRange(after.MoveTo(house, Facts.Profile.Place, now));

@@ -97,14 +97,11 @@ internal sealed partial record Activity
     /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first. For an
     /// organiser it means that it has seen a change of format or schedule, and stays.
     /// </summary>
-    public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) => (ForAnswering(by, centre), ConsentOf(centre)) switch
+    public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) => ForAnswering(by, centre) switch
     {
-        ({ } refusal, _) => refusal,
-        (_, ConsentState.Owner or ConsentState.Accepted) => Unaware.Contains(centre) ? new ReshapingSeen(centre) : Decision.AlreadySo,
-        _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
-        (_, ConsentState.Withdrawn) when IsPublic => ActivityRefusals.HasLeft,
-        _ when Commissioners.Contains(centre) => ActivityRefusals.CommissionerSeesNoNames,
-        _ => new OrganiserAccepted(centre),
+        { } refusal => refusal,
+        _ when Unaware.Contains(centre) && NamedOrganisers.Contains(centre) => new ReshapingSeen(centre),
+        _ => OrganiserList.Accept(centre),
     };
 
     /// <summary>Records that an organiser has seen a change of format or schedule, unless there is a newer revision.</summary>
@@ -116,20 +113,50 @@ internal sealed partial record Activity
         _ => Decision.AlreadySo,
     };
 
-    /// <summary>
-    /// Declines the invitation, or withdraws from an activity that the centre had accepted. That ends the link for the door, because every
-    /// organiser may have seen it.
-    /// </summary>
-    public Decision<ActivityEvent> Leave(Caller by, OrganisationId centre) => (ForAnswering(by, centre), ConsentOf(centre)) switch
+    /// <summary>Declines the invitation, or withdraws from an activity that the centre had accepted.</summary>
+    public Decision<ActivityEvent> Leave(Caller by, OrganisationId centre) =>
+        ForAnswering(by, centre) ?? OrganiserList.Leave(centre, hasDoorLink: Door is not null);
+
+    /// <summary>Says yes or no in all of an organisation's roles: as organiser, partner and host.</summary>
+    public Decision<ActivityEvent> Answer(Caller by, OrganisationId organisation, bool agrees, Surroundings houses, DateTimeOffset now)
     {
-        ({ } refusal, _) => refusal,
-        (_, ConsentState.Owner) => ActivityRefusals.OwnerInvited,
-        (_, ConsentState.Declined or ConsentState.Withdrawn) => Decision.AlreadySo,
-        (_, ConsentState.Accepted) when Door is not null =>
-            ImmutableArray.Create<ActivityEvent>(new DoorLinkWithdrawn(), new OrganiserWithdrew(centre)),
-        (_, ConsentState.Accepted) => new OrganiserWithdrew(centre),
-        _ => new OrganiserDeclined(centre),
-    };
+        var hasNoInvitation = ConsentOf(organisation) is null or ConsentState.Withdrawn;
+        if (hasNoInvitation && Mentioned.Any(it => it.Id == organisation))
+        {
+            return AnswerMention(by, organisation, agrees, now);
+        }
+
+        var answer = agrees ? Accept(by, organisation) : Leave(by, organisation);
+        return OrganiserList.AsMember(answer, organisation, now).Then(AsPartnerOrHost);
+
+        Decision<ActivityEvent> AsPartnerOrHost(ImmutableArray<ActivityEvent> events)
+        {
+            MentionAnswered mention = new(organisation, agrees, now);
+            var after = With(events);
+            var isPartner = after.OrganiserList.Partners.Any(it => it.Id == organisation);
+            var isHost = after.With(mention).PlacedIn(houses).Place.House == organisation;
+            var isNew = !Mentions.HasAnswered(organisation, agrees);
+            return isNew && (agrees || isPartner || isHost) ? mention : Decision.AlreadySo;
+        }
+    }
+
+    /// <summary>The same only as partner and host.</summary>
+    public Decision<ActivityEvent> AnswerMention(Caller by, OrganisationId organisation, bool agrees, DateTimeOffset now) =>
+        (Hidden(by) ?? ForEditorsOf(by, organisation)) switch
+        {
+            { } refusal => refusal,
+            _ when Mentioned.All(it => it.Id != organisation) => ActivityRefusals.NotInvited,
+            _ when Mentions.HasAnswered(organisation, agrees) => Decision.AlreadySo,
+            _ => new MentionAnswered(organisation, agrees, now),
+        };
+
+    /// <summary>Follows a decision that has checked the caller.</summary>
+    /// <param name="decision">The proposal or change.</param>
+    /// <param name="invited">The organisations to invite.</param>
+    /// <param name="members">Those of them that are member organisations.</param>
+    public Decision<ActivityEvent> Inviting(
+        Decision<ActivityEvent> decision, ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members) =>
+        invited.IsEmpty ? decision : decision.Then(events => With(events).OrganiserList.Invite(invited, members));
 
     /// <summary>
     /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the caller may not publish updates.
@@ -216,19 +243,23 @@ internal sealed partial record Activity
     private IEnumerable<OrganisationId> Sharers =>
         new[] { Seats.Physical, Seats.Digital }.OfType<Pool>().SelectMany(it => it.Plan.Shares).Select(it => it.Centre);
 
-    private ConsentState? ConsentOf(OrganisationId centre) => centre == Owner ? ConsentState.Owner : Others.Of(centre) ?? InvitedMembers.Of(centre);
+    private ConsentState? ConsentOf(OrganisationId centre) => OrganiserList.ConsentOf(centre);
 
     private Refusal? Stale(long? basedOn) => basedOn is { } revision && revision != Revision ? ActivityRefusals.Stale(Revision) : null;
 
     /// <summary>An invited centre may answer again, also after it declined and can no longer see the activity.</summary>
     private Refusal? ForAnswering(Caller by, OrganisationId centre) => (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : Hidden(by))
-        ?? (by.Organisation != centre && !by.IsOperator ? ActivityRefusals.NotYourCentre
-            : !by.MayEditFor(centre) ? CommonRefusals.NotAnEditor
-            : ConsentOf(centre) is null ? ActivityRefusals.NotInvited
-            : null);
+        ?? ForEditorsOf(by, centre) ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
+
+    private static Refusal? ForEditorsOf(Caller by, OrganisationId organisation) =>
+        by.Organisation != organisation && !by.IsOperator ? ActivityRefusals.NotYourCentre
+        : !by.MayEditFor(organisation) ? CommonRefusals.NotAnEditor
+        : null;
 
     private Refusal? CannotChangeTo(ActivityFacts facts, PlannedSeats seats, SeatRules rules, ImmutableArray<OrganisationId> invite) =>
         facts.Times != Times && IsPublic && Times.Starts is not null ? ActivityRefusals.TimeIsAShape
+        : facts.Profile.Partners.Except(Facts!.Profile.Partners).Any(it => Mentions.Declined.Contains(it.Id))
+            ? ActivityRefusals.PartnerDeclined
         : rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty ? ActivityRefusals.KeptLonger(Rules.RetentionDays)
         : ActivityDraft.Check(seats, Format, [.. Parties, .. invite, .. Sharers], facts.Times) ?? ActivityDraft.Check(rules)
             ?? (IsPublic && TakesSeats(seats) ? ActivityRefusals.FewerSeats

@@ -14,7 +14,7 @@ internal sealed partial record Activity
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
     public Decision<ActivityEvent> LeaveAgain(OrganisationId organiser, DateTimeOffset now) =>
-        AsMember(Leave(Caller.System, organiser), organiser, now);
+        OrganiserList.AsMember(Leave(Caller.System, organiser), organiser, now);
 
     /// <summary>Drops a day of a course. Participants were told the first time, so they are asked nothing.</summary>
     public Decision<ActivityEvent> CancelDayAgain(DateOnly day, DateTimeOffset now) =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
@@ -45,6 +46,34 @@ internal sealed partial record Activity
 
     /// <summary>The centres invited to co-organise, in the order of their invitations. Without the owner.</summary>
     public ImmutableArray<CentreConsent> Others { get; init; } = [];
+
+    /// <summary>True if the owner is a member organisation.</summary>
+    public bool IsOfMember { get; init; }
+
+    /// <summary>They are kept out of <see cref="Others"/>, so that no rule for organisers can show them a participant.</summary>
+    public ImmutableArray<CentreConsent> InvitedMembers { get; init; } = [];
+
+    /// <summary>The same with the owner, if that is a member.</summary>
+    [JsonIgnore]
+    public ImmutableArray<CentreConsent> MemberConsents => InvitedMembers.WithOwner(Owner, IsOfMember);
+
+    /// <summary>The centres among its organisers.</summary>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> Centres => IsOfMember ? Others.Accepted : Organisers;
+
+    /// <summary>All that readers see as its organisers, the owner first.</summary>
+    [JsonIgnore]
+    public IEnumerable<OrganisationId> NamedOrganisers => Organisers.Concat(InvitedMembers.Accepted);
+
+    public Mentions Mentions { get; init; } = Mentions.None;
+
+    [JsonIgnore]
+    public OrganiserList OrganiserList => new(Owner, Others, InvitedMembers, Facts?.Profile.Partners ?? [], Phase);
+
+    /// <summary>Its host and its partners, as far as they are not invited. None for a draft.</summary>
+    [JsonIgnore]
+    public IEnumerable<NamedOrganisation> Mentioned =>
+        OrganiserList.Mentioned(Format == ActivityFormat.Digital ? null : Facts?.Profile.Location?.Centre, Mentions);
 
     public Seats Seats { get; init; } = Seats.None;
     public DateTimeOffset? SharesUntil { get; init; }
@@ -129,7 +158,7 @@ internal sealed partial record Activity
 
     /// <summary>The organisers and the centres with a pending invitation.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Parties => Others.Parties.Prepend(Owner).Concat(InvitedMembers.Parties);
+    public IEnumerable<OrganisationId> Parties => OrganiserList.Parties;
 
     /// <summary>True for callers who see more than the public: staff of the organisers and of invited centres.</summary>
     public bool Concerns(Caller by) => Phase != ActivityPhase.Unknown && Parties.Any(by.MayReadFor);
@@ -182,13 +211,15 @@ internal sealed partial record Activity
         ActivityChanged it => (Revised(it.At) with
         {
             Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
-            InvitedMembers = MembersWith(it.Facts.Profile),
+            InvitedMembers = OrganiserList.MembersWith(it.Facts.Profile),
             TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
             History = Schedule.HistoryAfter(it.Facts.Times, it.Facts.Programme, Format, it.At),
         }).Announced(it.At),
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
         MembersInvited it => this with { InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true), Revision = Revision + 1 },
         MemberAnswered it => After(it),
+        OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations) },
+        MentionAnswered it => After(it),
         ActivityNetworkRemoved it => After(it),
         RemovalSeen => this with { HasUnreadRemoval = false },
         OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
@@ -268,6 +299,29 @@ internal sealed partial record Activity
         DoorLinkWithdrawn => this with { Door = null },
         _ => this,
     };
+
+    private Activity After(MemberAnswered answer)
+    {
+        ActivityPartner coOrganiser = new(answer.Member, PartnerRole.CoOrganiser);
+        var others = Facts!.Profile.Partners.RemoveAll(it => it == coOrganiser);
+        var partners = answer.Consent == ConsentState.Accepted ? others.Add(coOrganiser) : others;
+        return Revised(answer.At) with
+        {
+            InvitedMembers = InvitedMembers.Answer(answer.Member, answer.Consent),
+            Facts = Facts with { Profile = Facts.Profile with { Partners = partners } },
+        };
+    }
+
+    private Activity After(MentionAnswered answer)
+    {
+        var answered = Mentions.IsChangedBy(answer.Organisation, answer.Agrees) ? Revised(answer.At, Doubts) : this;
+        var profile = Facts!.Profile with { Partners = OrganiserList.PartnersAfter(answer) };
+        return answered with
+        {
+            Mentions = Mentions.Answer(answer.Organisation, answer.Agrees),
+            Facts = Facts with { Profile = profile },
+        };
+    }
 
     private static Seats After(Seats seats, SeatChange change)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
@@ -26,7 +27,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public ImmutableArray<string> Tables { get; } =
         ["activity_row", "activity_label", "activity_notice", "registration_notice", AttendanceRows.Table, "change", Deadlines.Table, SearchDocument.Table,
-            PictureUses.Table, FollowUpRows.Table];
+            PictureUses.Table, FollowUpRows.Table, Mentions.Table];
 
     public ImmutableArray<string> Writing { get; } = ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
@@ -60,6 +61,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
         ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
         RemovalSeen => $"read why the activity {id} was removed from its network",
+        OrganisationsNamed it => $"named {Actor.And(it.Organisations)} as partner or host of the activity {id}",
+        MentionAnswered { Agrees: true } it => $"agreed for {it.Organisation} to be named by the activity {id}",
+        MentionAnswered it => $"declined for {it.Organisation} to be named by the activity {id}",
         DatesOffered => $"offered dates for the activity {id}",
         DatesAnswered it => $"answered for {it.Centre} about the dates of the activity {id}",
         ActivityConfirmed => $"confirmed the activity {id}",
@@ -184,6 +188,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityReshaped => "activity.reshaped",
             ActivityChanged or ActivityReasonCorrected or SeatsPlanned or SharesReleased or OrganiserAccepted or OrganiserWithdrew => "activity.changed",
             ScheduleChanged => "activity.changed",
+            MentionAnswered when it.Before.Revision != it.After.Revision => "activity.changed",
             ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
             MemberAnswered or ActivityNetworkRemoved => "activity.changed",
             _ when it.Before.State != it.After.State => "activity.changed",

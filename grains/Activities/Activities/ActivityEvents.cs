@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Agendas;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
@@ -45,6 +46,8 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(ClosingOverruled), "activity.closing_overruled")]
 [JsonDerivedType(typeof(ScheduleLost), "activity.schedule_lost")]
 [JsonDerivedType(typeof(ScheduleConfirmed), "activity.schedule_confirmed")]
+[JsonDerivedType(typeof(OrganisationsNamed), "activity.organisations_named")]
+[JsonDerivedType(typeof(MentionAnswered), "activity.mention_answered")]
 internal abstract record ActivityEvent;
 
 /// <param name="Owner">The centre that proposed it.</param>
@@ -62,6 +65,17 @@ internal sealed record ActivityProposed(
 internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
 
 internal sealed record OrganisersInvited(ImmutableArray<OrganisationId> Centres) : ActivityEvent;
+
+internal sealed record MembersInvited(ImmutableArray<OrganisationId> Members) : ActivityEvent;
+
+/// <summary>A member that accepts becomes a partner with the role of a co-organiser, until it withdraws.</summary>
+internal sealed record MemberAnswered(OrganisationId Member, ConsentState Consent, DateTimeOffset At) : ActivityEvent;
+
+/// <summary>The published activity began to name these as partners or as its host, and they are told.</summary>
+internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organisations) : ActivityEvent;
+
+/// <summary>A partner or a host agreed to be named, or said no.</summary>
+internal sealed record MentionAnswered(OrganisationId Organisation, bool Agrees, DateTimeOffset At) : ActivityEvent;
 
 internal sealed record OrganiserAccepted(OrganisationId Centre) : ActivityEvent;
 

@@ -124,7 +124,7 @@ internal sealed partial class ActivityGrain(
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Organise(command, it => it.AsMember(it.Accept(command.By, centre), centre, Clock.Now()), cancellation);
+        Answer(command, centre, agrees: true, cancellation);
 
     public Task<Outcome<ActivityView>> Acknowledge(Command command, OrganisationId centre, long revision, CancellationToken cancellation) =>
         Organise(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
@@ -140,7 +140,10 @@ internal sealed partial class ActivityGrain(
         Organise(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Organise(command, it => it.AsMember(it.Leave(command.By, centre), centre, Clock.Now()), cancellation);
+        Answer(command, centre, agrees: false, cancellation);
+
+    public async Task<Refusal?> AnswerMention(Command command, OrganisationId organisation, bool agrees, CancellationToken cancellation) =>
+        (await Organise(command, it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()), cancellation)).Refusal;
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
@@ -256,6 +259,14 @@ internal sealed partial class ActivityGrain(
             changed.Select(it => it.Is.ChooseUntil).Max(),
             [.. changed.Select(it => new ShapeConsequence(it.Is.Id, it.Was.State, it.Was.Mode, it.Is.State, it.Is.Mode, it.Is.ChooseUntil is not null))],
             isDryRun);
+    }
+
+    private async Task<Outcome<ActivityView>> Answer(
+        Command command, OrganisationId organisation, bool agrees, CancellationToken cancellation)
+    {
+        var checks = await ChecksFor(command.By, [], cancellation);
+        return await Organise(
+            command, checks, it => it.Answer(command.By, organisation, agrees, checks.Surroundings, Clock.Now()), cancellation);
     }
 
     /// <summary>The path of organisers' commands. Sign-ups have their own, which looks nothing up.</summary>

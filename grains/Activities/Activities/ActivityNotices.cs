@@ -21,6 +21,9 @@ internal static class ActivityNotices
             MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", it.After.Organisers),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify("activity.declined", it.After.Organisers),
             OrganiserWithdrew or MemberAnswered => Notify("activity.left", it.After.Organisers),
+            OrganisationsNamed named when it.After.IsListed => Notify("activity.named", named.Organisations),
+            MentionAnswered { Agrees: false } answer when it.After.OrganiserList.ConsentOf(answer.Organisation) is null =>
+                Notify("activity.left", it.After.Organisers),
             ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),
             ActivityReshaped or ScheduleChanged { IsCorrection: false } => Notify("activity.reshaped", it.After.Parties),
             _ => [],

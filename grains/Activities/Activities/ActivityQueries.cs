@@ -59,6 +59,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             LastStart = PlannedDays.Starts(facts).LastOrDefault(),
             History = row.TextOrNull("history") is { } history ? JournalJson.Read<CourseHistory>(history) : null,
             Doubts = row.TextOrNull("doubts") is { } doubts ? JournalJson.Read<ActivityDoubts>(doubts) : ActivityDoubts.None,
+            Declined = JournalJson.Read<ImmutableArray<OrganisationId>>(row.TextOrNull("declined") ?? "[]"),
         };
     }
 }
@@ -72,7 +73,7 @@ internal sealed class ActivityListQuery
     public const string Columns = """
         a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.members AS members,
         a.pools AS pools, a.history AS history, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason,
-        a.doubts AS doubts
+        a.doubts AS doubts, a.declined AS declined
         """;
 
     public const string WithReason = "LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted";

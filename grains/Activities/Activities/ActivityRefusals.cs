@@ -85,6 +85,9 @@ internal static class ActivityRefusals
     public static Refusal NotInvited { get; } = new(RefusalKind.NotFound, "organiser.not_invited", "The centre is not invited to arrange this activity.");
     public static Refusal NotYourCentre { get; } = new(
         RefusalKind.Forbidden, "organiser.not_your_centre", "Only the invited centre can respond. Use a key of that centre.");
+    public static Refusal PartnerDeclined { get; } = new(
+        RefusalKind.Conflict, "activity.partner_declined",
+        "An organisation in `partners` has said no to being named. Leave it out until it has agreed.");
     public static Refusal HasLeft { get; } = new(
         RefusalKind.Conflict, "organiser.has_left",
         "The centre withdrew after the activity was confirmed. An organiser has to invite it again first: `PATCH` with the centre in `organisers`.");

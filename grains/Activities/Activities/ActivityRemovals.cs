@@ -49,6 +49,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. CancelledDays(before.Facts, after.Facts),
             .. Removal.When(Moved, wasInForce: false, HasMoved(change)),
             .. Removal.OfList(ClosingApplies, OverruledDays(before), OverruledDays(after)),
+            .. Mentions.Steps(before.Mentions, after.Mentions),
             .. cancellations,
         ];
     }
@@ -61,6 +62,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         {
             Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
             Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
+            Mentions.Step when !state.Mentions.HasAnswered(new(removal.Subject), agrees: false) =>
+                new MentionAnswered(new(removal.Subject), Agrees: false, context.Now),
             Moved => state.LoseSchedule(context.Now),
             ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, Surroundings.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),

@@ -20,7 +20,7 @@ internal static class ActivityRows
     public const string HouseLabel = "house";
 
     public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) =>
-        [Row(happened), .. Members(happened), .. Doubts(happened), .. Labels(happened)];
+        [Row(happened), .. Members(happened), .. Doubts(happened), .. Mentioned(happened), .. Labels(happened)];
 
     /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
     public static IEnumerable<Statement> Notices(AppliedEvent<Activity, ActivityEvent> happened)
@@ -115,6 +115,20 @@ internal static class ActivityRows
             .. of.HasUnreadRemoval ? new[] { (RemovalLabel, of.Owner.Value, dated) } : [],
             .. of.Unaware.Intersect(of.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
+    }
+
+    private static IEnumerable<Statement> Mentioned(AppliedEvent<Activity, ActivityEvent> happened)
+    {
+        var (before, after) = (happened.Before, happened.After);
+        if (happened.Change is Registered or SeatsChanged
+            || (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned)))
+        {
+            return [];
+        }
+
+        var declined = after.Mentions.Declined.IsEmpty ? null : JournalJson.Write(after.Mentions.Declined);
+        return after.Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
+            .Append(Statement.Of($"UPDATE activity_row SET declined = {declined} WHERE id = {happened.Id}"));
     }
 
     private static IEnumerable<Statement> Doubts(AppliedEvent<Activity, ActivityEvent> happened)

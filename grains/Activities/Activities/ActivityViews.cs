@@ -48,6 +48,7 @@ internal static class ActivityViews
         LastStart = PlannedDays.Starts(of.Facts).LastOrDefault(),
         History = of.History,
         Doubts = of.Doubts,
+        Declined = of.Mentions.Declined,
     };
 
     public static RegistrationView Of(Versioned<Activity> of, Registration it, Registrant? who = null) => new(

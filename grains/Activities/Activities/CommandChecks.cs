@@ -29,8 +29,15 @@ internal sealed record CommandChecks(
 
         decision = decision.UnlessClosed(Closed, activity.Joining);
         decision = activity.WithinNetwork(decision, By, OpenNetworks);
+        decision = decision.Then(events => TellNamed(activity, activity.With(events)));
         decision = WithThanks(activity, decision, now);
         return activity.WithNotices(decision, By, Surroundings, now, IsPlaceCorrection);
+    }
+
+    private static Decision<ActivityEvent> TellNamed(Activity before, Activity after)
+    {
+        var named = after.Mentions.ToTell(before.Mentioned, after.Mentioned);
+        return named.IsEmpty ? Decision.AlreadySo : new OrganisationsNamed(named);
     }
 
     /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>

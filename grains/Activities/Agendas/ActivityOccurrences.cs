@@ -22,7 +22,10 @@ internal sealed class PlacedActivity
         View = view;
         Centres = [.. view.Organisers.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id).Prepend(view.Owner).Distinct()];
         Offering = offering is not null && Centres.Contains(offering.Owner) ? offering : null;
-        (Place, Host, OnMap) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, Centres, houses);
+
+        // An address in the place still means the house of a centre that has said no.
+        var hosts = Centres.AddRange(view.Declined);
+        (Place, Host, OnMap) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, hosts, houses);
         HeldAt = (view.History?.Held ?? []).ToImmutableDictionary(
             it => it.Starts, it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown);
         (Precision, Days) = ActivityOccurrences.DaysOf(view);
@@ -135,6 +138,8 @@ internal static class ActivityOccurrences
             ActivityState.Held or ActivityState.Reported => occurrence,
 
             _ when view.Doubts.IsScheduleLost => occurrence.InDoubt(OccurrenceCause.ScheduleLost, reason: null),
+            _ when activity.Place.House is { } house && view.Declined.Contains(house) =>
+                occurrence.InDoubt(OccurrenceCause.HostDeclined, reason: null),
 
             // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
             _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(OccurrenceCause.CalledOff, ofOffering.Reason),

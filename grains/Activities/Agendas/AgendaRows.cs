@@ -12,7 +12,8 @@ namespace NetworkBackend.Agendas;
 internal sealed class AgendaRows(IReadModel readModel) : ISingleton
 {
     private const string PublicOfferings = """
-        SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body
+        SELECT o.id AS id, o.version AS version, o.owner AS owner, o.facts AS facts, o.changed AS changed, t.hash AS hash, t.title AS title, t.body AS body,
+          o.declined_house AS declined_house
         FROM offering_row o LEFT JOIN content t ON t.stream = 'offering/v:' || o.id AND NOT t.redacted
         WHERE o.members_of = ''
         """;
@@ -57,14 +58,17 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         var found = await readModel.Query(
             query,
             row => (Id: row.Text("id"), Version: row.Long("version"), Owner: row.Text("owner"), Facts: row.Text("facts"), Changed: row.Time("changed"),
-                Text: TextOf(row)),
+                IsHouseDeclined: row.TextOrNull("declined_house") is not null, Text: TextOf(row)),
             cancellation);
         return
         [
             .. from rows in found.GroupBy(it => it.Id)
                let row = rows.First()
                let facts = OfferingTexts.Whole(JournalJson.Read<OfferingFacts>(row.Facts), Among(rows.Select(it => it.Text)))
-               select new OfferingView(new(row.Id), row.Version, new(row.Owner), OfferingState.Published, facts, row.Changed, Years: [], Counts: []),
+               select new OfferingView(new(row.Id), row.Version, new(row.Owner), OfferingState.Published, facts, row.Changed, Years: [], Counts: [])
+               {
+                   IsHouseDeclined = row.IsHouseDeclined,
+               },
         ];
     }
 

@@ -19,7 +19,7 @@ internal static class CalendarSeries
     public static OfferingCalendar Of(PlacedOffering offering, IEnumerable<PlacedActivity> activities, DateTimeOffset now)
     {
         var (view, today) = (offering.View, Oslo.DayOf(now));
-        var state = offering.IsInDoubt(today) ? OccurrenceState.RingFirst : OccurrenceState.On;
+        var state = offering.IsInDoubt(today) || view.IsHouseDeclined ? OccurrenceState.RingFirst : OccurrenceState.On;
         if (view.State != OfferingState.Published)
         {
             return new(view, state, [], [], view.Changed);

@@ -107,6 +107,7 @@ internal static class OfferingOccurrences
         {
             _ when offering is { IsAtCentre: true, House: null } => date.Cancelled(OccurrenceCause.CentreClosed, reason: null),
             { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(closing.Cause, closing.Reason),
+            _ when offering.View.IsHouseDeclined => date.InDoubt(OccurrenceCause.HostDeclined, date.Reason),
             { Cause: OccurrenceCause.CentreClosed } => date.InDoubt(closing.Cause, closing.Reason),
             not null when offering.IsAtCentre => date.InDoubt(closing.Cause, closing.Reason),
             _ when offering.IsInDoubt(today) => date.InDoubt(OccurrenceCause.Unchecked, date.Reason),

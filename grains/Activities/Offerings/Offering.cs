@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -20,7 +21,14 @@ namespace NetworkBackend.Offerings;
 [JsonDerivedType(typeof(OfferingTidied), "offering.tidied")]
 [JsonDerivedType(typeof(OfferingNetworkRemoved), "offering.network_removed")]
 [JsonDerivedType(typeof(OfferingRemovalSeen), "offering.removal_seen")]
+[JsonDerivedType(typeof(OfferingHostNamed), "offering.host_named")]
+[JsonDerivedType(typeof(OfferingHostAnswered), "offering.host_answered")]
 internal abstract record OfferingEvent;
+
+/// <summary>The published offering begins to name another centre's house, and that centre is told.</summary>
+internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent;
+
+internal sealed record OfferingHostAnswered(OrganisationId Centre, bool Agrees, DateTimeOffset At) : OfferingEvent;
 
 /// <param name="Owner">The centre that it belongs to.</param>
 /// <param name="Facts">All that is said about it, with the hashes of texts that people wrote instead of these texts; see <see cref="OfferingTexts"/>.</param>
@@ -59,6 +67,18 @@ internal sealed partial record Offering
 
     /// <summary>Dates that feeds have shown, and that it no longer has.</summary>
     public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
+
+    public Mentions Mentions { get; init; } = Mentions.None;
+
+    /// <summary>The other centre in whose house it is, while it is shown.</summary>
+    [JsonIgnore]
+    public IEnumerable<NamedOrganisation> Mentioned =>
+        IsShown && Facts!.Place.Location?.Centre is { } host && host != Owner ? [new(host, IsHost: true)] : [];
+
+    /// <summary>The centre in whose house it is, if that has said no.</summary>
+    [JsonIgnore]
+    public OrganisationId? DeclinedHouse =>
+        Facts?.Place.Location?.Centre is { } host && Mentions.Declined.Contains(host) ? host : null;
 
     /// <summary>True if everybody may see it.</summary>
     public bool IsPublic => IsShown && MembersOf.IsEmpty;
@@ -159,6 +179,30 @@ internal sealed partial record Offering
     public Decision<OfferingEvent> Erase(OfferingFacts erased, DateTimeOffset now) =>
         erased == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, erased, now, IsErasure: true);
 
+    /// <summary>A host also answers for an offering that only members see.</summary>
+    public Decision<OfferingEvent> AnswerAsHost(Caller by, OrganisationId centre, bool agrees, DateTimeOffset now)
+    {
+        if (!by.MayEditFor(centre) || Mentioned.All(it => it.Id != centre))
+        {
+            return IsSeenBy(by) ? OfferingRefusals.NotTheHost : OfferingRefusals.NotFound;
+        }
+
+        return Mentions.HasAnswered(centre, agrees) ? Decision.AlreadySo : new OfferingHostAnswered(centre, agrees, now);
+    }
+
+    /// <summary>Tells a centre whose house a decision makes public.</summary>
+    public Decision<OfferingEvent> WithNotice(Decision<OfferingEvent> decision)
+    {
+        var events = decision.Events;
+        if (Mentions.ToTell(Mentioned, With(events).Mentioned) is not [var host])
+        {
+            return decision;
+        }
+
+        // The change itself stays last, so that the change log names the resulting version.
+        return decision with { Events = events.Insert(events.Length - 1, new OfferingHostNamed(host)) };
+    }
+
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<OfferingEvent> Tidy(DateOnly today) =>
         Facts is null || Facts.Times.KeptOn(today) == Facts.Times ? Decision.AlreadySo : new OfferingTidied(today);
@@ -171,6 +215,12 @@ internal sealed partial record Offering
         OfferingCounted it => this with
         {
             Counts = [.. Counts.Where(one => one.Day != it.Day).Concat(it.People is { } people ? [new(it.Day, people)] : []).OrderBy(one => one.Day)],
+        },
+        OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre]) },
+        OfferingHostAnswered it => this with
+        {
+            Mentions = Mentions.Answer(it.Centre, it.Agrees),
+            Changed = Mentions.IsChangedBy(it.Centre, it.Agrees) ? it.At : Changed,
         },
         OfferingTidied it => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(it.On) } },
         OfferingNetworkRemoved it => After(it),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Changes;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -20,7 +21,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     public Offering Empty => Offering.None;
 
     public ImmutableArray<string> Tables { get; } =
-        ["offering_row", "change", "member_change", Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
+        ["offering_row", Mentions.Table, "change", "member_change", Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
 
     public ImmutableArray<string> Writing { get; } = ["offering.written"];
 
@@ -37,6 +38,9 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         OfferingMoved => $"ended the offering {id}",
         OfferingChecked => $"checked the offering {id}",
         OfferingCounted => $"counted who came to the offering {id}",
+        OfferingHostNamed it => $"named the house of {it.Centre} for the offering {id}",
+        OfferingHostAnswered { Agrees: true } it => $"agreed for {it.Centre} to house the offering {id}",
+        OfferingHostAnswered it => $"declined for {it.Centre} to house the offering {id}",
         OfferingTidied => $"forgot past exceptions of the offering {id}",
         OfferingNetworkRemoved it => $"removed the offering {id} from the network {it.Network}",
         OfferingRemovalSeen it => $"read why the network {it.Network} removed the offering {id}",
@@ -59,10 +63,24 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """),
             .. Change(it),
+            .. Host(it),
             .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
             .. SearchDocument.Rows($"offering/v:{id}", id, Sheet(it.Before), Sheet(after)),
             .. Deadlines.Of($"offering/v:{id}", it.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
         ];
+    }
+
+    private static IEnumerable<Statement> Host(AppliedEvent<Offering, OfferingEvent> happened)
+    {
+        var (before, after) = (happened.Before, happened.After);
+        if (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned))
+        {
+            return [];
+        }
+
+        var declined = after.DeclinedHouse?.Value;
+        return after.Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
+            .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {happened.Id}"));
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
@@ -71,7 +89,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> it)
     {
-        if (it.Change is OfferingCounted or OfferingRemovalSeen)
+        if (it.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
         {
             yield break;
         }

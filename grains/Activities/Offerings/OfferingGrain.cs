@@ -116,6 +116,12 @@ internal sealed partial class OfferingGrain(
         await Current(cancellation) is { } it && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
             ? await View(it, by, cancellation) : OfferingRefusals.NotFound;
 
+    public async Task<Outcome<bool>> AnswerAsHost(Command command, OrganisationId centre, bool agrees, CancellationToken cancellation)
+    {
+        var outcome = await Record(command, it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()), cancellation);
+        return outcome.Select(_ => agrees);
+    }
+
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {
         if (change is not { Before: { } before, After: { } after } || await Seen(command.By, cancellation) is not { } facts)
@@ -191,11 +197,12 @@ internal sealed partial class OfferingGrain(
     {
         var (hashed, texts) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts));
         AppendExtras extras = AppendExtras.None with { Texts = texts, Personal = [EraseOthers(texts.Select(it => it.Hash))] };
-        return await (await Record(command, it => decide(it, hashed), extras, cancellation)).Then(it => View(it, command.By, cancellation));
+        return await (await Record(command, it => it.WithNotice(decide(it, hashed)), extras, cancellation)).Then(it => View(it, command.By, cancellation));
     }
 
     private async Task<Outcome<OfferingView>> Record(Command command, Func<Offering, Decision<OfferingEvent>> decide, CancellationToken cancellation) =>
-        await (await Record(command, decide, AppendExtras.None, cancellation)).Then(it => View(it, command.By, cancellation));
+        await (await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation))
+            .Then(it => View(it, command.By, cancellation));
 
     /// <summary>The current facts with their texts; null if the caller may not see them.</summary>
     private async Task<OfferingFacts?> Seen(Caller by, CancellationToken cancellation) => (await Get(by, cancellation)).Value?.Facts;
@@ -210,6 +217,9 @@ internal sealed partial class OfferingGrain(
         var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(it.Facts!)], cancellation);
         return new(
             new(IdText), of.Version, it.Owner, it.State, OfferingTexts.Whole(it.Facts!, hash => texts.GetValueOrDefault(hash)), it.Changed,
-            OfferingCounts.Years(it.Counts, Today), OfferingCounts.For(by, it.Owner, it.Counts));
+            OfferingCounts.Years(it.Counts, Today), OfferingCounts.For(by, it.Owner, it.Counts))
+        {
+            IsHouseDeclined = it.DeclinedHouse is not null,
+        };
     }
 }

@@ -70,7 +70,10 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
 
     private static (OfferingView View, ImmutableArray<OfferingCount> Counts) Row(IRow row) => (
         new(new(row.Text("id")), row.Long("version"), new(row.Text("owner")), Enum.Parse<OfferingState>(row.Text("state")),
-            JournalJson.Read<OfferingFacts>(row.Text("facts")), row.Time("changed"), [], []),
+            JournalJson.Read<OfferingFacts>(row.Text("facts")), row.Time("changed"), [], [])
+        {
+            IsHouseDeclined = row.TextOrNull("declined_house") is not null,
+        },
         JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts")));
 
     /// <summary>The offerings with their texts, which are stored beside the event log, and with the numbers that the caller may see.</summary>

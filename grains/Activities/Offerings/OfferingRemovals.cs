@@ -1,3 +1,4 @@
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
@@ -20,6 +21,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return
         [
             .. RemovedNetworks.Steps(before.RemovedFrom, after.RemovedFrom),
+            .. Mentions.Steps(before.Mentions, after.Mentions),
             .. Removal.When(Ended, before.State == OfferingState.Ended, after.State == OfferingState.Ended),
             .. Removal.When(Paused, before.State == OfferingState.Paused, after.State == OfferingState.Paused),
             .. Removal.Between(Restriction(before), Restriction(after)),
@@ -34,6 +36,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return removal.Kind switch
         {
             Ended => state.Move(Caller.System, OfferingState.Ended, context.Now),
+            Mentions.Step when !state.Mentions.HasAnswered(new(removal.Subject), agrees: false) =>
+                new OfferingHostAnswered(new(removal.Subject), Agrees: false, context.Now),
             Paused => state.Move(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.Parts.Select(it => new NetworkId(it))] }),
             ClosedDayRemovals.Kind => Write(facts with { Times = ClosedDayRemovals.Repeat(facts.Times, removal, context.Today) }),

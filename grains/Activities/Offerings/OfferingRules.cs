@@ -43,6 +43,10 @@ internal static class OfferingRefusals
     public static Refusal UnknownTopic { get; } = new(RefusalKind.Invalid, "offering.unknown_topic", "Use the keys of recovery topics. `/v1/topics` lists them.");
     public static Refusal NoSuchPlace { get; } = new(
         RefusalKind.Invalid, "offering.no_such_place", "`town` is no town or municipality in Norway. Write its name, or omit it for what is online.");
+    public static Refusal NotTheHost { get; } = new(
+        RefusalKind.Forbidden, "offering.not_the_host",
+        "Only the other centre in whose house a published offering is can answer. Use an editor's key of that centre.");
+
     public static Refusal NotInHouse { get; } = new(
         RefusalKind.Invalid, "offering.not_in_house",
         "`location.centre` must be a centre that is not closed. Send its `town`, and its `address` unless people get that on contact.");

@@ -70,6 +70,8 @@ internal static class StepWording
             "Arrangører og partnere som gikk ut",
             "Arrangørar og partnarar som gjekk ut",
             "Organisers and partners that left"],
+        "mention-declined" =>
+            say["Partnere og verter som sa nei", "Partnarar og vertar som sa nei", "Partners and hosts that said no"],
         "door-link-ended" => say["Stengte dørlenker", "Stengde dørlenker", "Ended door links"],
         "registration-cancelled" => say["Avmeldinger", "Avmeldingar", "Cancelled registrations"],
         "email-corrected" => say["Gamle e-postadresser", "Old e-mail addresses"],

@@ -56,6 +56,8 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
             say["Huset har andre åpningstider.", "Huset har andre opningstider.", "The building has different opening hours."],
         OccurrenceCause.ScheduleLost =>
             say["Tid og sted kan være endret.", "Tid og stad kan vere endra.", "The time and place may have changed."],
+        OccurrenceCause.HostDeclined =>
+            say["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The place is not settled."],
         _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
     };
 }

@@ -30,8 +30,17 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
             tasks.Add(new(WaitingTypes.Unclear, "Det som står på programmet") { EnglishTitle = "What you have coming up" });
         }
 
-        return tasks.Concat(unclear.InDoubt.Select(RingFirst));
+        var mentions = await grains.Mentions.List(editor, centre, MentionState.Unanswered, cancellation);
+        return [.. tasks, .. unclear.InDoubt.Select(RingFirst), .. mentions.Select(Named)];
     }
+
+    private static WaitingTask Named(Mention mention) => new(
+        mention.IsHost ? WaitingTypes.NamedHost : WaitingTypes.NamedPartner, mention.Title ?? "Lukket arrangement",
+        Activity: mention.Activity, AskedBy: mention.Owner, Offering: mention.Offering)
+    {
+        Mention = mention.Key,
+        EnglishTitle = mention.Title is null ? "Private event" : null,
+    };
 
     /// <summary>A closing can be months ahead. With other causes, people do not know where to go.</summary>
     private static WaitingTask RingFirst(Occurrence day)

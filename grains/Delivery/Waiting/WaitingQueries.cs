@@ -224,17 +224,27 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     private async Task<IEnumerable<WaitingTask>> Hours(OrganisationId centre, CancellationToken cancellation) =>
         (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.Of(hours) : [];
 
-    /// <summary>What nobody has checked for long, until the day on which it leaves the lists.</summary>
+    /// <summary>What nobody has checked for long, until the day on which it leaves the lists, and what has no house.</summary>
     private async Task<IEnumerable<WaitingTask>> Offerings(Caller staff, OrganisationId centre, CancellationToken cancellation)
     {
         var today = Oslo.DayOf(clock.GetUtcNow());
         var all = await All<OfferingView>(last => GrainFactory.OfferingQueries.List(staff, centre, last?.Id.Value, AtOnce, cancellation));
-        return from it in all
-               where it.State is OfferingState.Published or OfferingState.Paused && it.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
-               select new WaitingTask(WaitingTypes.OfferingUnchecked, it.Facts.Texts.FirstOrDefault()?.Title ?? "", Doubtful(it), Offering: it.Id)
-               {
-                   EnglishTitle = it.Facts.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
-               };
+        return
+        [
+            .. from it in all
+               where it.State is OfferingState.Published or OfferingState.Paused
+               where it.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
+               select TaskOf(WaitingTypes.OfferingUnchecked, it, Doubtful(it)),
+            .. from it in all
+               where it is { State: OfferingState.Published, IsHouseDeclined: true }
+               select TaskOf(WaitingTypes.RingFirst, it, it.Changed),
+        ];
+
+        static WaitingTask TaskOf(string type, OfferingView offering, DateTimeOffset? deadline) =>
+            new(type, offering.Facts.Texts.FirstOrDefault()?.Title ?? "", deadline, Offering: offering.Id)
+            {
+                EnglishTitle = offering.Facts.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
+            };
 
         static DateTimeOffset? Doubtful(OfferingView it) =>
             it.Facts.Checked is { } on ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0))) : null;

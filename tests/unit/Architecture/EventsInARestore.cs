@@ -9,14 +9,14 @@ public class EventsInARestore
     private const string RepeatedAsRemoval = """
         activity: changed organiser_declined organiser_withdrew reshaped seats_changed door_link_made
         activity: door_link_withdrawn member_answered network_removed private_link_replaced
-        activity: schedule_changed closing_overruled
+        activity: schedule_changed closing_overruled mention_answered
         centre: closed
         consultation: network_removed response_abandoned verdict_given party_left lead_changed
         hours: written
         key: rotated revoked
         membership: left role_changed
         network: changed
-        offering: written moved network_removed
+        offering: written moved host_answered network_removed
         page: removed
         person: authority_granted authority_revoked identity_unlinked
         source: stopped removed
@@ -43,7 +43,7 @@ public class EventsInARestore
 
     /// <summary>People enter these again, or the server derives them from what is repeated.</summary>
     private const string Lost = """
-        activity: counted schedule_lost schedule_confirmed
+        activity: counted schedule_lost schedule_confirmed organisations_named
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
         activity: message_sent private_link_shown participants_notified
@@ -65,7 +65,7 @@ public class EventsInARestore
         member: created changed
         membership: invited applied agreed
         network: created
-        offering: checked counted tidied removal_seen
+        offering: checked host_named counted tidied removal_seen
         page: written
         person: registered identity_linked corrected
         picture: stored described

@@ -43,6 +43,12 @@ internal sealed class ActivityMessages : IDeskMessages
             "Folk blir bedt om å ringe først. Si hva som gjelder",
             "Folk blir bedne om å ringje først. Sei kva som gjeld",
             "People are asked to ring first. Say what applies"),
+        new("agenda.named_partner", "Dere står som partner", "De står som partnar", "You are named as a partner"),
+        new(
+            "agenda.named_host",
+            "Andre inviterer folk til huset deres",
+            "Andre inviterer folk til huset dykkar",
+            "Others invite people to your centre"),
         new(
             "agenda.unclear",
             "Si hvor det er, og hvem som kan komme",
@@ -82,6 +88,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Det senteret er lagt ned. Velg et annet sted.",
             "Det senteret er lagt ned. Vel ein annan stad.",
             "That centre has closed down. Choose another place."),
+        new(
+            "activity.partner_declined",
+            "En av partnerne har sagt nei til å bli nevnt. Ta bort krysset, eller be dem si ja først.",
+            "Ein av partnarane har sagt nei til å bli nemnd. Ta bort krysset, eller be dei seie ja først.",
+            "One of the partners has said no to being named. Untick them, or ask them to agree first."),
         new(
             "activity.day_was_held",
             "Dager som er holdt, må bli stående. Endre bare dagene som er igjen.",

@@ -34,7 +34,29 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     [
         new("activitiesPage", "GET", "/desk/{organisation}/aktiviteter", Role.Reader, List),
         new("offeringsPage", "GET", "/desk/{organisation}/tilbud", Role.Reader, List),
+        new("mentionsPage", "GET", "/desk/{organisation}/aktiviteter/andre", Role.Reader, ShowMentions),
+        new("answerMention", "POST", "/desk/{organisation}/aktiviteter/andre", Role.Editor, AnswerMention)
+            { ButtonName = "svar", Buttons = ["ja", "nei"] },
     ];
+
+    private async Task<DeskResponse> ShowMentions(DeskRequest request, CancellationToken cancellation)
+    {
+        var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
+        return await renderer.Desk<MentionsPage>(request.At, mentions);
+    }
+
+    private async Task<DeskResponse> AnswerMention(DeskRequest request, CancellationToken cancellation)
+    {
+        var answer = request.Text("svar");
+        if (answer is not ("ja" or "nei"))
+        {
+            return DeskResponse.To(request.Path);
+        }
+
+        var refusal = await grains.Mentions.Answer(
+            request.Command(), request.Organisation, request.Text("om"), agrees: answer == "ja", cancellation);
+        return refusal is null ? DeskResponse.To(request.Path, answer) : await ShowMentions(request.With(refusal), cancellation);
+    }
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {

@@ -60,6 +60,7 @@ internal sealed class OfferingMessages : IDeskMessages
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
+        new("offering.not_the_host", "Tilbudet er ikke hos dere.", "Tilbodet er ikkje hos dykk.", "It is not at your centre."),
         new(
             "offering.not_in_house",
             "Adressen passer ikke med senteret du valgte. Velg «Et annet sted», eller rett adressen.",

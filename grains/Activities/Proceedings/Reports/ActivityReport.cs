@@ -39,7 +39,7 @@ internal sealed record ActivityReport(
             (Says.Where, Activity.Format == ActivityFormat.Digital ? Says.FormatOf(Activity.Format)
                 : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({Says.FormatOf(Activity.Format)})" : "")}"),
             (Says.Organisers, Dates.Enumerate([.. Organisers.Select(NameOf)])),
-            (Says.Partners, Dates.Enumerate([.. Activity.Profile.Partners.Select(it => $"{NameOf(it.Id)} ({Says.RoleOf(it.Role)})")])),
+            (Says.Partners, Dates.Enumerate([.. Activity.ShownPartners().Select(it => $"{NameOf(it.Id)} ({Says.RoleOf(it.Role)})")])),
             (Says.Funding, Says.FundingOf(Activity.Profile.Funding)),
         ],
         [

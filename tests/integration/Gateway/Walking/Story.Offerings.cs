@@ -28,6 +28,8 @@ internal sealed partial class Story
         await Put($"{there}/dates/2025-12-08", new { came = 12 });
         await Delete($"{there}/dates/2027-03-08");
         await Post($"{there}/check");
+        await Patch(there, new { location = new { kind = "house", centre = invited } }, there);
+        await Post($"{there}/hosts/{invited}", new { agrees = true });
         await Post($"{there}/pause");
         await Post($"{there}/publish");
         await Post($"{there}/end");

@@ -74,7 +74,7 @@ public class ComparingSchedules
         OrganisationId member = new("kommunen");
         var joint = open.With(new MembersInvited([member])).With(new MemberAnswered(member, ConsentState.Accepted, Noon));
         var moved = joint.After(Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } }));
-        var seen = moved.After(moved.AsMember(moved.Accept(Editor(member), member), member, Noon));
+        var seen = moved.After(moved.Answer(Editor(member), member, agrees: true, surroundings, Noon));
 
         Assert.Contains(member, moved.Unaware);
         Assert.Contains(member, joint.Reshaped(To(ActivityShape.Cancelled), Noon).Unaware);

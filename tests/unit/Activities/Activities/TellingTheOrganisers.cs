@@ -29,6 +29,8 @@ public partial class TellingTheOrganisers
         new("reshapes before it is confirmed", asked, it => it.Reshape(To(ActivityShape.Digital)), "activity.reshaped: sagatun kbt varres"),
         new("reshapes", Opened.Come([1, 2, 3]), it => it.Reshape(To(ActivityShape.Digital)), "activity.reshaped: sagatun kbt varres"),
         new("cancels", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), "activity.reshaped: sagatun kbt varres"),
+        new("names a partner", Opened, _ => new OrganisationsNamed([Bikuben]), "activity.named: bikuben"),
+        new("a partner says no", Opened, _ => new MentionAnswered(Bikuben, Agrees: false, Noon), "activity.left: sagatun kbt"),
         new("opens", Confirmed, it => it.Open(Editor(Sagatun), null, Noon), ""),
         new("registers", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), ""),
         new("holds", Opened, it => it.Hold(Editor(Sagatun), null, Ends), ""),
@@ -48,7 +50,7 @@ public partial class TellingTheOrganisers
     {
         var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Activities", "Activities", "ActivityNotices.cs"));
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
-        Assert.Equal(6, types.Length);
+        Assert.Equal(7, types.Length);
         Assert.Equal(types.Order(), rows.Select(it => it.Tells.Split(':')[0]).Where(it => it != "").Distinct().Order());
         var described = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "organisations.md"));
         Assert.All(types, it => Assert.Contains($"`{it}`", described, StringComparison.Ordinal));

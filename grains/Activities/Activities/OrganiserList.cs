@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Who stands behind an activity or is named by it, and how they join and leave. Pure.</summary>
+/// <param name="Owner">The organisation that proposed it.</param>
+/// <param name="InvitedCentres">The other centres, with their answers.</param>
+/// <param name="InvitedMembers">The same for member organisations.</param>
+/// <param name="Partners">The partners in its description.</param>
+/// <param name="Phase">Its phase.</param>
+internal sealed record OrganiserList(
+    OrganisationId Owner,
+    ImmutableArray<CentreConsent> InvitedCentres,
+    ImmutableArray<CentreConsent> InvitedMembers,
+    ImmutableArray<ActivityPartner> Partners,
+    ActivityPhase Phase)
+{
+    /// <summary>The organisers, and those with a pending invitation.</summary>
+    public IEnumerable<OrganisationId> Parties => InvitedCentres.Parties.Prepend(Owner).Concat(InvitedMembers.Parties);
+
+    public IEnumerable<OrganisationId> Commissioners =>
+        Partners.Where(it => it.Role == PartnerRole.Commissioner).Select(it => it.Id);
+
+    private bool IsPublic => Phase >= ActivityPhase.Confirmed;
+
+    /// <summary>Null if the organisation was never invited.</summary>
+    public ConsentState? ConsentOf(OrganisationId organisation) =>
+        organisation == Owner ? ConsentState.Owner : InvitedCentres.Of(organisation) ?? InvitedMembers.Of(organisation);
+
+    /// <summary>Those that answer without an invitation. One that has said no stays, so that it can agree later.</summary>
+    public IEnumerable<NamedOrganisation> Mentioned(OrganisationId? house, Mentions mentions)
+    {
+        NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
+        var partners = Partners.Select(it => it.Id).Union(mentions.Declined);
+        var named = hosts.Concat(partners.Select(it => new NamedOrganisation(it, IsHost: false)));
+        return named.Where(it => IsPublic && !Parties.Contains(it.Id));
+    }
+
+    /// <summary>A commissioner that says no stays, because its role is what keeps names from it.</summary>
+    public ImmutableArray<ActivityPartner> PartnersAfter(MentionAnswered answer) =>
+        Partners.RemoveAll(it => !answer.Agrees && it.Id == answer.Organisation && it.Role != PartnerRole.Commissioner);
+
+    public Decision<ActivityEvent> Accept(OrganisationId invited) => ConsentOf(invited) switch
+    {
+        ConsentState.Owner or ConsentState.Accepted => Decision.AlreadySo,
+        _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
+        ConsentState.Withdrawn when IsPublic => ActivityRefusals.HasLeft,
+        _ when Commissioners.Contains(invited) => ActivityRefusals.CommissionerSeesNoNames,
+        _ => new OrganiserAccepted(invited),
+    };
+
+    /// <summary>Leaving ends the link for the door, because every organiser may have seen it.</summary>
+    public Decision<ActivityEvent> Leave(OrganisationId invited, bool hasDoorLink) => ConsentOf(invited) switch
+    {
+        ConsentState.Owner => ActivityRefusals.OwnerInvited,
+        ConsentState.Declined or ConsentState.Withdrawn => Decision.AlreadySo,
+        ConsentState.Accepted when hasDoorLink =>
+            ImmutableArray.Create<ActivityEvent>(new DoorLinkWithdrawn(), new OrganiserWithdrew(invited)),
+        ConsentState.Accepted => new OrganiserWithdrew(invited),
+        _ => new OrganiserDeclined(invited),
+    };
+
+    /// <summary>A member's answer, by the rules for centres. Any other organisation's decision stays as it is.</summary>
+    public Decision<ActivityEvent> AsMember(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
+    {
+        if (InvitedMembers.Of(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
+        {
+            return answer;
+        }
+
+        var consent = answer.Events[^1] switch
+        {
+            OrganiserAccepted => ConsentState.Accepted,
+            OrganiserWithdrew => ConsentState.Withdrawn,
+            _ => ConsentState.Declined,
+        };
+
+        // The organisers may have removed it, so only a new invitation brings it back.
+        return InvitedMembers.Of(member) == ConsentState.Withdrawn ? ActivityRefusals.HasLeft : new MemberAnswered(member, consent, now);
+    }
+
+    public Decision<ActivityEvent> Invite(ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members)
+    {
+        ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.Parties)];
+        return added.Except(members).Any() ? MemberRefusals.NotInvitable
+            : added.Contains(Owner) ? ActivityRefusals.OwnerInvited
+            : added.Intersect(Commissioners).Any() ? ActivityRefusals.CommissionerSeesNoNames
+            : added.IsEmpty ? Decision.AlreadySo
+            : Phase >= ActivityPhase.Held ? ActivityRefusals.IsOver
+            : new MembersInvited(added);
+    }
+
+    /// <summary>A member that is no longer among the partners no longer co-organises.</summary>
+    public ImmutableArray<CentreConsent> MembersWith(ActivityProfile profile) =>
+        InvitedMembers.Accepted.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
+            .Aggregate(InvitedMembers, (all, removed) => all.Answer(removed, ConsentState.Withdrawn));
+}
