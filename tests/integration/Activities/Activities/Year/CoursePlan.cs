@@ -24,6 +24,15 @@ internal sealed record CoursePlan(ImmutableSortedSet<DateOnly> Days, string Addr
 
     public DateOnly[] InDoubt(DateOnly today) => IsOnline || Elsewhere is not null ? [] : [.. Coming(today).Where(ClosedDays.Contains)];
 
+    /// <summary>The coming days that differ. A moved day has the date that people knew.</summary>
+    public DateOnly[] ChangedSince(CoursePlan before, DateOnly today)
+    {
+        var touchesAll = (Place, IsCancelled) != (before.Place, before.IsCancelled);
+        var otherDoubts = InDoubt(today).ToImmutableHashSet().SymmetricExcept(before.InDoubt(today));
+        var known = before.Days.Where(it => it >= today);
+        return [.. known.Where(it => touchesAll || !Days.Contains(it) || otherDoubts.Contains(it))];
+    }
+
     /// <summary>All that somebody needs to know on a day.</summary>
     public string Summary(DateOnly today) =>
         IsCancelled ? "cancelled" : $"{Place}: {string.Join(' ', Coming(today))}; in doubt: {string.Join(' ', InDoubt(today))}";

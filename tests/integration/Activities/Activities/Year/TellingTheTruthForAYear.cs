@@ -58,22 +58,28 @@ public class TellingTheTruthForAYear
             }
 
             await Settle(gateway, course);
-            var sent = gateway.Post.Sent.Count();
+            var sent = gateway.Post.Sent.Count;
             await announcement.Step();
             await Settle(gateway, course);
             await announcement.Check(today);
             Assert.Empty(gateway.Post.Sent.Skip(sent));
 
-            var before = course.Plan.Summary(today);
+            var before = course.Plan;
             clock.Now += TimeSpan.FromMinutes(1);
             await course.Step(today);
             await Settle(gateway, course);
 
             var next = await CheckAgendaAndCalendar(gateway, course, today);
-            Assert.True(next > sequence || (next == sequence && before == course.Plan.Summary(today)), "SEQUENCE rises with each difference");
+            var isSame = before.Summary(today) == course.Plan.Summary(today);
+            Assert.True(next > sequence || (next == sequence && isSame), "SEQUENCE rises with each difference");
             sequence = next;
             await CheckGuests(gateway, course, today);
             await announcement.Check(today);
+            foreach (var guest in course.Guests.Where(it => !isSame && it.Email is not null))
+            {
+                var mail = gateway.Post.Sent.Skip(sent).First(it => it.Address == guest.Email);
+                CheckSubject(mail.Subject, before, course.Plan, today);
+            }
         }
     }
 
@@ -144,6 +150,19 @@ public class TellingTheTruthForAYear
                 CheckMail(gateway.Post.Sent.Last(it => it.Address == guest.Email).Text, plan, list[guest.Id], today);
             }
         }
+    }
+
+    private static void CheckSubject(string subject, CoursePlan before, CoursePlan after, DateOnly today)
+    {
+        var named = Regex.Matches(subject, @"\d+\.\d+\.\d{4}").Select(it => DateOnly.ParseExact(it.Value, "d.M.yyyy"));
+        if (subject.Contains("alle dager fra", StringComparison.Ordinal))
+        {
+            var first = named.Single();
+            named = before.Days.Where(it => it >= first);
+        }
+
+        var changed = after.ChangedSince(before, today);
+        Assert.True(changed.SequenceEqual(named), $"'{subject}' should name {string.Join(", ", changed)}");
     }
 
     private static void CheckMail(string text, CoursePlan plan, RegistrationState state, DateOnly today)
