@@ -111,9 +111,18 @@ internal sealed record AmendmentResponse(
 /// <param name="Collision">For an open amendment: the conflicting edit in the current version; null if it can be accepted.</param>
 internal sealed record AmendmentShownResponse(AmendmentResponse Amendment, ImmutableArray<RunResponse> Runs, CollisionResponse? Collision)
 {
+    /// <summary>For an open amendment that does not collide: the section's text if it is accepted now.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Result { get; private init; }
+
     public static AmendmentShownResponse From(AmendmentShown it) => new(
         AmendmentResponse.Of(it.Amendment), [.. it.Runs.Select(RunResponse.From)],
-        it.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null);
+        it.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null)
+    {
+        Result = it.IfAccepted.IsEmpty
+            ? null
+            : string.Concat(it.IfAccepted.Where(run => run.Kind != RunKind.Removed).Select(run => run.Text)),
+    };
 }
 
 /// <summary>A comment on a section.</summary>

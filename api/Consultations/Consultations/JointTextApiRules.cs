@@ -35,8 +35,9 @@ internal static class JointTextApiRules
         """);
 
     public static ApiRule Merging => new([ConsultationOperations.AcceptAmendment, ConsultationOperations.RenewAmendment], """
-        Only the words that an amendment changes count, however wide its range is. It collides where somebody else has
-        changed the same words: accepting returns `409 amendment.collides`, and `collision` shows the first such passage. Its
+        Only the sentences that an amendment changes count, however wide its range is. It collides where somebody else has
+        changed the same sentence in another way. The same change counts once. If it collides,
+        accepting returns `409 amendment.collides`, and `collision` shows the first such passage. Its
         author can then renew it, also after a rejection. That creates a new amendment, and an open one becomes `rejected`.
         """);
 

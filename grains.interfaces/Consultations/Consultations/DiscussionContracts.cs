@@ -77,6 +77,10 @@ public sealed partial record AmendmentShown(AmendmentView Amendment, ImmutableAr
     /// <summary>After a collision: what it would change in the current text if it were proposed again.</summary>
     [Id(0)]
     public ImmutableArray<DifferenceRun> IfRenewed { get; init; } = [];
+
+    /// <summary>For an open amendment without a collision: what accepting it makes of the current text.</summary>
+    [Id(1)]
+    public ImmutableArray<DifferenceRun> IfAccepted { get; init; } = [];
 }
 
 /// <summary>A comment on a section.</summary>

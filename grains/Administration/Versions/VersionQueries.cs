@@ -18,7 +18,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     private static readonly string[] updateTexts = ["update.drafted", "update.edited", "update.revised"];
 
     public Task<ImmutableArray<DifferencePart>> Merge(string before, string mine, string theirs, CancellationToken cancellation) =>
-        Task.FromResult(SectionHistory.Compared(before, mine, theirs));
+        Task.FromResult(SectionHistory.PartsOf(Shared.Texts.Merge.Of(before, mine, theirs).BySentences()));
 
     public Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation) =>
         Task.FromResult(Difference.Runs(before, after));

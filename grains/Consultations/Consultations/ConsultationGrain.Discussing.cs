@@ -32,7 +32,11 @@ internal sealed partial class ConsultationGrain
         return await Shown(outcome, it => it.Response.Amendments, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation)
+    public Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation) =>
+        AcceptPreviewedAmendment(command, id, version: null, cancellation);
+
+    public async Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
+        Command command, int id, int? version, CancellationToken cancellation)
     {
         for (var attempts = 5; ; attempts--)
         {
@@ -43,6 +47,11 @@ internal sealed partial class ConsultationGrain
             if (carried is { Collision: not null } or { Refusal: not null })
             {
                 return carried.Refusal ?? ConsultationRefusals.AmendmentConflict;
+            }
+
+            if (version is not null && carried is not null && carried.Version != version)
+            {
+                return ConsultationRefusals.ChangedSinceRead($"{open!.Section}");
             }
 
             var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;

@@ -73,9 +73,11 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         var runs = range.Check(body) is null ? Difference.Runs(body, Replacements.Apply(body, range)) : [];
         var current = await texts.Body(response.Sections[found.Section - 1].Stored, cancellation);
         var merged = await MergedIfPending(id, response, found, current, cancellation);
+        var result = merged is null ? [] : Difference.Runs(current, merged.Text);
         return new(found, runs, found.State == AmendmentState.Open ? CollisionOf(merged) : null)
         {
-            IfRenewed = merged?.Conflict is null ? [] : Difference.Runs(current, merged.Text),
+            IfRenewed = merged?.Conflict is null || merged.Text == current ? [] : result,
+            IfAccepted = merged?.Conflict is null && found.State == AmendmentState.Open ? result : [],
         };
     }
 

@@ -38,8 +38,11 @@ internal static class SectionHistory
 
     /// <summary>The three-way comparison of a refused edit, the current text and their common base.</summary>
     public static ImmutableArray<DifferencePart> Compared(string basedOn, string mine, string theirs) =>
+        PartsOf(Merge.Of(basedOn, mine, theirs));
+
+    public static ImmutableArray<DifferencePart> PartsOf(Merge merge) =>
     [
-        .. Merge.Of(basedOn, mine, theirs).Parts.Select(it => new DifferencePart(
+        .. merge.Parts.Select(it => new DifferencePart(
             it.Kind switch
             {
                 PartKind.Unchanged => DifferenceKind.Unchanged,

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 
 namespace NetworkBackend.Shared.Texts;
@@ -10,37 +9,52 @@ namespace NetworkBackend.Shared.Texts;
 internal sealed record AmendmentConflict(string Wanted, string Now, int From);
 
 /// <summary>An amendment, merged with the current text.</summary>
-/// <param name="Text">The text with the changes of both. In a conflict it has the words of the amendment.</param>
+/// <param name="Text">The text with the changes of both. In a conflict it has the sentence of the amendment.</param>
 /// <param name="Conflict">The first conflict; null if there is none.</param>
 internal sealed record MergedAmendment(string Text, AmendmentConflict? Conflict);
 
 /// <summary>An amendment is the changes that it makes to one version of a text, whatever range it was sent as.</summary>
 internal static class Amendment
 {
-    /// <summary>Merges three ways.</summary>
+    /// <summary>Merges three ways, by whole sentences. Words of two people in one sentence can reverse it.</summary>
     /// <param name="basedOn">The text that the amendment is based on.</param>
     /// <param name="proposed">That text with the amendment.</param>
     /// <param name="current">The current text.</param>
     public static MergedAmendment MergeInto(string basedOn, string proposed, string current)
     {
-        var theirs = SentenceDifference.Between(basedOn, current);
-        var mine = Remaining(basedOn, SentenceDifference.Between(basedOn, proposed), theirs);
-        StringBuilder text = new();
-        AmendmentConflict? conflict = null;
-        var offset = 0;
-        foreach (var part in Merge.Of(basedOn, mine, theirs).Parts)
+        if (current == basedOn)
         {
-            var both = part is { Kind: PartKind.Conflict, Base: "" } ? InOrder(current.AsSpan(..offset), part) : null;
-            if (part.Kind == PartKind.Conflict && both is null)
-            {
-                conflict ??= new(part.Base, part.Theirs, offset);
-            }
-
-            text.Append(both ?? (part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine));
-            offset += part.Theirs.Length;
+            return new(proposed, Conflict: null);
         }
 
-        return new(text.ToString(), conflict);
+        var baseSegments = SentenceSplitter.Split(basedOn);
+        var mySegments = SentenceSplitter.Split(proposed);
+        var theirSegments = SentenceSplitter.Split(current);
+        SentenceDifference unedited = new(baseSegments, baseSegments);
+        SentenceDifference mine = new(baseSegments, mySegments);
+        SentenceDifference theirs = new(baseSegments, theirSegments);
+
+        List<Segment> merged = [];
+        AmendmentConflict? conflict = null;
+        var end = 0;
+        foreach (var (slot, original) in unedited.Slots.Index())
+        {
+            var now = theirs.Slots[slot];
+            var start = now.FirstOrDefault()?.From ?? end;
+            end = now.LastOrDefault()?.To ?? end;
+
+            var result = MergeSlot(original, mine.Slots[slot], now);
+            var isGoneInBoth = now.Count == 0 && mine.Slots[slot].Count == 0;
+            if (result is null || (isGoneInBoth && mine.Moved.Contains(slot) != theirs.Moved.Contains(slot)))
+            {
+                conflict ??= new(Join(original), current[start..end], start);
+            }
+
+            merged.AddRange(result ?? mine.Slots[slot]);
+        }
+
+        var text = Join(merged);
+        return new(text, conflict ?? Unwritten(text, mySegments, theirSegments));
     }
 
     /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
@@ -56,79 +70,69 @@ internal static class Amendment
         return new(from, to, Replacements.Apply(before, from, to, changes));
     }
 
-    /// <summary>
-    /// Two insertions at one place, if one is a new sentence and the other begins the sentence after it; else null.
-    /// </summary>
-    private static string? InOrder(ReadOnlySpan<char> before, MergePart insertions)
+    private static bool AreEqual(List<Segment> one, List<Segment> other) =>
+        one.Select(it => it.Text).SequenceEqual(other.Select(it => it.Text));
+
+    /// <summary>True if an insertion has all sentences of a shorter one.</summary>
+    private static bool Includes(List<Segment> longer, List<Segment> shorter)
     {
-        var isMineWhole = EndsASentence(insertions.Mine);
-        if (!EndsASentence(before) || isMineWhole == EndsASentence(insertions.Theirs))
+        var sentences = longer.Select(it => it.Text).ToHashSet();
+        return longer.Count > shorter.Count && shorter.TrueForAll(it => it.IsBreak || sentences.Contains(it.Text));
+    }
+
+    /// <summary>What a slot has after both edits; null if they collide.</summary>
+    private static List<Segment>? MergeSlot(List<Segment> original, List<Segment> mine, List<Segment> theirs) =>
+        original switch
+        {
+            [var old] when mine is [var same] && AreEqual(theirs, original) && same.Space != old.Space => mine,
+            _ when AreEqual(mine, original) || AreEqual(mine, theirs) => theirs,
+            _ when AreEqual(theirs, original) => mine,
+            [] when Includes(theirs, mine) => theirs,
+            [] when Includes(mine, theirs) => mine,
+            _ => null,
+        };
+
+    /// <summary>Where both have deleted sentences, the line breaks around these can meet, or begin the text.</summary>
+    private static string Join(List<Segment> segments)
+    {
+        StringBuilder text = new();
+        List<string> breaks = [];
+        foreach (var segment in segments)
+        {
+            if (segment.IsBreak)
+            {
+                breaks.Add(segment.Text);
+                continue;
+            }
+
+            if (text.Length > 0)
+            {
+                text.Append(breaks.MaxBy(it => it.AsSpan().Count('\n')) ?? segment.Space);
+            }
+
+            text.Append(segment.Text);
+            breaks.Clear();
+        }
+
+        return text.Append(breaks.LastOrDefault()).ToString();
+    }
+
+    /// <summary>
+    /// Finds a sentence that the result has more often than either text. Both may have added it at different places,
+    /// or words without a full stop have run into their new neighbour.
+    /// </summary>
+    private static AmendmentConflict? Unwritten(string merged, List<Segment> proposed, List<Segment> current)
+    {
+        var mine = proposed.ToLookup(it => it.Text);
+        var theirs = current.ToLookup(it => it.Text);
+        var surplus = SentenceSplitter.Split(merged).Where(it => !it.IsBreak).CountBy(it => it.Text)
+            .FirstOrDefault(it => it.Value > Math.Max(mine[it.Key].Count(), theirs[it.Key].Count())).Key;
+        if (surplus is null)
         {
             return null;
         }
 
-        return isMineWhole ? insertions.Mine + insertions.Theirs : insertions.Theirs + insertions.Mine;
-    }
-
-    private static bool EndsASentence(ReadOnlySpan<char> text) => text is [] or [.., '\n'] or [.., '.' or '!' or '?', ' '];
-
-    /// <summary>The amendment's changes without what a change beside them has done already.</summary>
-    private static IEnumerable<Replacement> Remaining(
-        string basedOn, ImmutableArray<Replacement> mine, ImmutableArray<Replacement> theirs)
-    {
-        var first = 0;
-        foreach (var change in mine)
-        {
-            var around = WithSpaces(basedOn, change);
-            while (first < theirs.Length && theirs[first].To < around.From)
-            {
-                first++;
-            }
-
-            var neighbours = theirs.Skip(first).TakeWhile(around.Touches).ToArray();
-            if (!neighbours.Any(it => IsInsertedBy(change, it)))
-            {
-                yield return neighbours.Aggregate(change, (rest, other) => WithoutSharedSpace(basedOn, rest, other));
-            }
-        }
-    }
-
-    /// <summary>Words that are inserted before a space, or after it, stand at the same place.</summary>
-    private static Replacement WithSpaces(string text, Replacement change) => change with
-    {
-        From = text.AsSpan(..change.From).TrimEnd(' ').Length,
-        To = text.Length - text.AsSpan(change.To..).TrimStart(' ').Length,
-    };
-
-    /// <summary>True if somebody inserted the same words at the same place, as part of a longer change.</summary>
-    private static bool IsInsertedBy(Replacement change, Replacement other)
-    {
-        if (change.From != change.To || string.IsNullOrWhiteSpace(change.Text))
-        {
-            return false;
-        }
-
-        var words = $" {change.Text.Trim()} ";
-        var written = $" {other.Text.Trim()} ";
-        return (other.To <= change.From && written.EndsWith(words, StringComparison.Ordinal))
-            || (other.From >= change.From && written.StartsWith(words, StringComparison.Ordinal));
-    }
-
-    /// <summary>Two deletions side by side can both include the space between them, which is no conflict.</summary>
-    private static Replacement WithoutSharedSpace(string basedOn, Replacement change, Replacement other)
-    {
-        var from = Math.Max(change.From, other.From);
-        var to = Math.Min(change.To, other.To);
-        if (change.Text.Length > 0 || other.Text.Length > 0 || from >= to || !basedOn.AsSpan(from..to).IsWhiteSpace())
-        {
-            return change;
-        }
-
-        if (other.From < change.From)
-        {
-            return change with { From = to };
-        }
-
-        return other.To > change.To ? change with { To = from } : change;
+        var passage = current.Find(it => !it.IsBreak && surplus.Contains(it.Text, StringComparison.Ordinal));
+        return new(Wanted: "", passage?.Text ?? "", passage?.From ?? 0);
     }
 }

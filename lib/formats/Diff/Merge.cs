@@ -21,16 +21,12 @@ internal sealed record MergePart(PartKind Kind, string Base, string Mine, string
 internal sealed record Merge(ImmutableArray<MergePart> Parts)
 {
     /// <summary>Compares the edit and the current text with their common base.</summary>
-    public static Merge Of(string basedOn, string mine, string theirs) =>
-        Of(basedOn, Difference.Between(basedOn, mine), Difference.Between(basedOn, theirs));
-
-    /// <summary>The same, given the changes of each side.</summary>
-    public static Merge Of(string basedOn, IEnumerable<Replacement> mine, IEnumerable<Replacement> theirs)
+    public static Merge Of(string basedOn, string mine, string theirs)
     {
         Side[] changes =
         [
-            .. mine.Select(it => new Side(true, it))
-                .Concat(theirs.Select(it => new Side(false, it)))
+            .. Difference.Between(basedOn, mine).Select(it => new Side(true, it))
+                .Concat(Difference.Between(basedOn, theirs).Select(it => new Side(false, it)))
                 .OrderBy(it => it.Change.From).ThenBy(it => it.Change.To),
         ];
         var parts = ImmutableArray.CreateBuilder<MergePart>();
@@ -53,6 +49,35 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
                 parts.Add(new(PartKind.Unchanged, text, text, text));
             }
         }
+    }
+
+    /// <summary>Marks changes as conflicts if together they would make a sentence that neither side wrote.</summary>
+    public Merge BySentences()
+    {
+        var written = SentencesOf(it => it.Mine).Concat(SentencesOf(it => it.Theirs)).Select(it => it.Text).ToHashSet();
+        Queue<Segment> mixed = new(SentencesOf(Result).Where(it => !written.Contains(it.Text)));
+        var parts = Parts.ToBuilder();
+        var offset = 0;
+        foreach (var (index, part) in Parts.Index())
+        {
+            while (mixed.TryPeek(out var passed) && passed.To < offset)
+            {
+                mixed.Dequeue();
+            }
+
+            offset += Result(part).Length;
+            if (part.Mine != part.Theirs && mixed.TryPeek(out var next) && next.From <= offset)
+            {
+                parts[index] = part with { Kind = PartKind.Conflict };
+            }
+        }
+
+        return new(parts.ToImmutable());
+
+        static string Result(MergePart part) => part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine;
+
+        IEnumerable<Segment> SentencesOf(Func<MergePart, string> side) =>
+            SentenceSplitter.Split(string.Concat(Parts.Select(side)), endsWithLine: true).Where(it => !it.IsBreak);
     }
 
     /// <summary>Groups the changes that conflict with each other. Adjacent changes stay separate.</summary>

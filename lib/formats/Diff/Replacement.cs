@@ -19,9 +19,6 @@ internal readonly record struct Replacement(int From, int To, string Text)
         : Characters.FirstUnwritable(Text) is { } place ? TextRefusals.Unwritable(place)
         : null;
 
-    /// <summary>True if the ranges overlap or are adjacent.</summary>
-    public bool Touches(Replacement other) => From <= other.To && other.From <= To;
-
     /// <summary>
     /// True if the replacements conflict: their ranges overlap, one inserts inside the other, or both insert at the same position. Adjacent ranges do not
     /// conflict, because both changes are kept and their order is clear.

@@ -1,59 +1,152 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>
-/// Compares two texts for a merge: first by sentences, and then by words between the unchanged sentences. By words
-/// alone, a change could reach into a sentence that nobody touched, because sentences share their common words.
+/// What an edit has made of each sentence of a text. The text has a slot for each of its segments, and an empty one
+/// before, between and after them, so that two edits can be compared slot by slot.
 /// </summary>
-internal static partial class SentenceDifference
+internal sealed partial class SentenceDifference
 {
-    /// <summary>The replacements that turn the first text into the second, in order.</summary>
-    public static ImmutableArray<Replacement> Between(string before, string after)
+    /// <summary>A changed passage with more pairs of segments than this is compared by position.</summary>
+    private const int MostPairs = 10_000;
+
+    private readonly List<Segment> _before;
+    private readonly HashSet<string> _added;
+
+    public SentenceDifference(List<Segment> before, List<Segment> after)
     {
-        var changes = ImmutableArray.CreateBuilder<Replacement>();
+        _before = before;
+        Slots = [.. Enumerable.Range(0, SlotOf(before.Count)).Select(_ => new List<Segment>())];
+        var unchanged = Unchanged(before, after);
+        var kept = unchanged.Select(it => after[it.New]);
+        _added = [.. after.Except(kept).Where(it => !it.IsBreak).Select(it => it.Text)];
+
         var oldStart = 0;
         var newStart = 0;
-        foreach (var (old, current) in Unchanged(SentencesOf(before), SentencesOf(after)))
+        foreach (var (old, current) in unchanged)
         {
-            Compare(before[oldStart..old.Index], after[newStart..current.Index]);
-            oldStart = old.Index + old.Length;
-            newStart = current.Index + current.Length;
+            Align(oldStart, old, after[newStart..current]);
+            Slots[SlotOf(old)].Add(after[current]);
+            oldStart = old + 1;
+            newStart = current + 1;
         }
 
-        Compare(before[oldStart..], after[newStart..]);
-        return changes.ToImmutable();
-
-        // The space around the changed sentences also belongs to their neighbours, so it is kept out of the changes.
-        void Compare(string old, string current)
-        {
-            var leading = CommonSpace(old, current);
-            var trailing = CommonSpace(old[leading..].Reverse(), current[leading..].Reverse());
-            var within = old == current ? [] : Difference.Between(old[leading..^trailing], current[leading..^trailing]);
-            var offset = oldStart + leading;
-            changes.AddRange(within.Select(it => it with { From = offset + it.From, To = offset + it.To }));
-        }
+        Align(oldStart, before.Count, after[newStart..]);
     }
 
-    private static int CommonSpace(IEnumerable<char> one, IEnumerable<char> other) =>
-        one.Zip(other).TakeWhile(it => it.First == it.Second && char.IsWhiteSpace(it.First)).Count();
+    /// <summary>The segments of the edited text, by slot.</summary>
+    public List<Segment>[] Slots { get; }
 
-    private static Match[] SentencesOf(string text) => [.. Sentence().Matches(text).AsEnumerable()];
+    /// <summary>The slots whose sentence was not deleted, but moved or joined with another one.</summary>
+    public HashSet<int> Moved { get; } = [];
 
-    private static (Match Old, Match Current)[] Unchanged(Match[] before, Match[] after)
+    private static int SlotOf(int segment) => (2 * segment) + 1;
+
+    private static (int Old, int New)[] Unchanged(List<Segment> before, List<Segment> after)
     {
-        var numbers = before.Concat(after).Select(it => it.Value).Distinct().Index().ToDictionary(it => it.Item, it => it.Index);
-        EditScript script = new([.. before.Select(it => numbers[it.Value])], [.. after.Select(it => numbers[it.Value])]);
-        script.Compare(new(0, before.Length, 0, after.Length));
-        var kept = before.Where((_, i) => !script.Removed[i]).Zip(after.Where((_, i) => !script.Added[i])).ToArray();
+        var numbers = before.Concat(after).Select(it => it.Text).Distinct().Index()
+            .ToDictionary(it => it.Item, it => it.Index);
+        int[] old = [.. Enumerable.Range(0, before.Count).Where(it => !before[it].IsBreak)];
+        int[] current = [.. Enumerable.Range(0, after.Count).Where(it => !after[it].IsBreak)];
+        EditScript script = new(
+            [.. old.Select(it => numbers[before[it].Text])], [.. current.Select(it => numbers[after[it].Text])]);
+        script.Compare(new(0, old.Length, 0, current.Length));
+        var kept = old.Where((_, i) => !script.Removed[i]).Zip(current.Where((_, i) => !script.Added[i])).ToArray();
 
         // Of several equal sentences, the unchanged one is most likely the one that has kept its place.
-        var inPlace = before.Zip(after).Where(it => it.First.Value == it.Second.Value).ToArray();
-        return before.Length == after.Length && inPlace.Length >= kept.Length ? inPlace : kept;
+        var inPlace = old.Zip(current).Where(it => before[it.First].Text == after[it.Second].Text).ToArray();
+        return old.Length == current.Length && inPlace.Length >= kept.Length ? inPlace : kept;
     }
 
-    /// <summary>Ends with a full stop or the like before a space, or with the line.</summary>
-    [GeneratedRegex(@"\S.*?(?:(?<=[.!?])(?=\s)|$)", RegexOptions.Multiline)]
-    private static partial Regex Sentence();
+    /// <summary>Puts the segments that replace a passage into its slots.</summary>
+    private void Align(int from, int to, List<Segment> written)
+    {
+        var replaced = _before[from..to];
+        var next = 0;
+        var freeSlot = SlotOf(from) - 1;
+        foreach (var (old, current) in Pairs(replaced, written))
+        {
+            Slots[freeSlot].AddRange(written[next..current]);
+            Slots[SlotOf(from + old)].Add(written[current]);
+            freeSlot = SlotOf(from + old) + 1;
+            next = current + 1;
+        }
+
+        Slots[freeSlot].AddRange(written[next..]);
+        MarkMoved(from, to, written);
+    }
+
+    private void MarkMoved(int from, int to, List<Segment> written)
+    {
+        var byRemoval = Enumerable.Range(from, to - from).ToLookup(it => Slots[SlotOf(it)].Count == 0);
+        var wordsOfOthers = byRemoval[false].SelectMany(it => WordsOf(_before[it])).ToHashSet();
+        var newWords = written.SelectMany(WordsOf).ToHashSet();
+        foreach (var removed in byRemoval[true])
+        {
+            var words = WordsOf(_before[removed]).Where(it => !wordsOfOthers.Contains(it)).ToList();
+            if (_added.Contains(_before[removed].Text) || 2 * words.Count(newWords.Contains) > words.Count)
+            {
+                Moved.Add(SlotOf(removed));
+            }
+        }
+    }
+
+    /// <summary>Pairs as many old sentences as possible with new ones, in order, and prefers similar ones.</summary>
+    private static List<(int Old, int New)> Pairs(List<Segment> old, List<Segment> written)
+    {
+        if ((long)old.Count * written.Count > MostPairs)
+        {
+            return [.. Enumerable.Range(0, Math.Min(old.Count, written.Count)).Select(it => (it, it))];
+        }
+
+        var oldWords = old.ConvertAll(WordsOf);
+        var newWords = written.ConvertAll(WordsOf);
+        var best = Enumerable.Range(0, old.Count + 1).Select(_ => new int[written.Count + 1]).ToArray();
+        for (var x = old.Count - 1; x >= 0; x--)
+        {
+            for (var y = written.Count - 1; y >= 0; y--)
+            {
+                best[x][y] = Math.Max(ScoreIfPaired(x, y), Math.Max(best[x + 1][y], best[x][y + 1]));
+            }
+        }
+
+        List<(int, int)> pairs = [];
+        for (int x = 0, y = 0; x < old.Count && y < written.Count;)
+        {
+            if (best[x][y] == ScoreIfPaired(x, y))
+            {
+                pairs.Add((x++, y++));
+            }
+            else if (best[x][y] == best[x + 1][y])
+            {
+                x++;
+            }
+            else
+            {
+                y++;
+            }
+        }
+
+        return pairs;
+
+        int ScoreIfPaired(int x, int y) => (old[x].IsBreak, written[y].IsBreak) switch
+        {
+            (false, false) => best[x + 1][y + 1] + 100_000 + PercentShared(oldWords[x], newWords[y]),
+            (true, true) => best[x + 1][y + 1] + 20,
+            _ => -1,
+        };
+    }
+
+    private static int PercentShared(HashSet<string> one, HashSet<string> other)
+    {
+        var shared = one.Count < other.Count ? one.Count(other.Contains) : other.Count(one.Contains);
+        return 200 * shared / Math.Max(1, one.Count + other.Count);
+    }
+
+    private static HashSet<string> WordsOf(Segment segment) =>
+        [.. Word().Matches(segment.Text).Select(it => it.Value.ToUpperInvariant())];
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex Word();
 }

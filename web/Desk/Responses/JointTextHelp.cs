@@ -24,9 +24,9 @@ internal static class JointTextHelp
                     $"Ingen kan fjerne andre. Ein leiar hos dykk kan velje **{words.LeaveText}**.",
                     $"Nobody can remove others. One of your leaders can choose **{words.LeaveText}**."]),
             new(words[
-                    "Når to endrer de samme ordene",
-                    "Når to endrar dei same orda",
-                    "When two change the same words"],
+                    "Når to endrer den samme setningen",
+                    "Når to endrar den same setninga",
+                    "When two change the same sentence"],
                 words[
                     $"Åpne delen, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
                     $"Opne delen, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",

@@ -139,7 +139,7 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
         var consultation = grains.Consultation(id);
         var decided = it.Button switch
         {
-            "godta" => await consultation.AcceptAmendment(it.Command(), amendment, cancellation),
+            "godta" => await consultation.AcceptPreviewedAmendment(it.Command(), amendment, it.Number("lest"), cancellation),
             "pa-nytt" => await consultation.RenewAmendment(it.Command(), amendment, it.Number("lest") ?? 0, cancellation),
             "avvis" => await consultation.RejectAmendment(it.Command(), amendment, it.Line("grunn", CommandTextLimits.ResponseReason), cancellation),
             _ => it.At.Words.UnknownButton,
@@ -208,7 +208,8 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
 
     private async Task<AmendmentShown> AsRead(AmendmentShown amendment, CancellationToken cancellation) => amendment with
     {
-        Runs = await grains.VersionQueries.AsRead(amendment.Runs, cancellation),
+        Runs = await grains.VersionQueries.AsRead(
+            amendment.IfAccepted.IsEmpty ? amendment.Runs : amendment.IfAccepted, cancellation),
         IfRenewed = amendment.IfRenewed.IsEmpty ? [] : await grains.VersionQueries.AsRead(amendment.IfRenewed, cancellation),
     };
 

@@ -22,6 +22,10 @@ internal static class SectionWords
             "Skriv teksten slik du mener den bør være. De som leder arbeidet, ser bare det du har endret.",
             "Skriv teksten slik du meiner han bør vere. Dei som leier arbeidet, ser berre det du har endra.",
             "Write the text as you think it should be. The lead centre sees only what you have changed."];
+        public string TextIfAccepted => words[
+            "Slik blir teksten med dette forslaget:",
+            "Slik blir teksten med dette forslaget:",
+            "With this suggestion, the text will read:"];
         public string Collides => words[
             "Noen har endret dette stedet siden. Nå står det:",
             "Nokon har endra denne staden sidan. No står det:",

@@ -24,6 +24,10 @@ public class Amending
 
         Assert.True(
             (await there.WriteSection(Does(centres[1]), 1, 1, new("En", Text.Replace("støtter", "avviser", StringComparison.Ordinal), null), none)).Succeeded);
+        var preview = (await there.Amendment(Editor(centres[0]), beside, none)).Value!.IfAccepted;
+        Assert.StartsWith("Vi avviser", preview[0].Text, StringComparison.Ordinal);
+        var outdated = await there.AcceptPreviewedAmendment(Does(centres[0]), beside, version: 1, none);
+        Assert.Equal("verdict.text_changed", outdated.Refusal?.Code);
         var accepted = (await there.AcceptAmendment(Does(centres[0]), beside, none)).Value!;
 
         Assert.Equal(AmendmentState.Accepted, accepted.Amendment.State);
@@ -31,7 +35,7 @@ public class Amending
         var refused = await there.AcceptAmendment(Does(centres[0]), inTheWay, none);
         Assert.Equal("amendment.collides", refused.Refusal?.Code);
         var collision = (await there.Amendment(Editor(centres[2]), inTheWay, none)).Value!.Collision!;
-        Assert.Equal(("støtter", "avviser"), (collision.Wanted, collision.Now));
+        Assert.Equal(("Vi støtter forslaget.", "Vi avviser forslaget."), (collision.Wanted, collision.Now));
         Assert.Equal("amendment.decided", (await there.AcceptAmendment(Does(centres[0]), beside, none)).Refusal?.Code);
 
         // Somebody did the same: it is accepted, and the text stays as it is.

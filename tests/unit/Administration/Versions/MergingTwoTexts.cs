@@ -1,4 +1,5 @@
 using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Tests.Versions;
@@ -36,6 +37,18 @@ public class MergingTwoTexts
 
         Assert.Equal(("Mye mindre tvang i helse.", "Mindre tvang fullt ut."), Assert.Single(merged.Places));
         Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.Theirs);
+    }
+
+    [Theory]
+    [InlineData("Vi støtter det.", "Vi støtter ikke det.", "Vi avviser det.", 1)]
+    [InlineData("Vi vil ikke ha det.", "Vi vil ha det.", "Vi vil ikke ha noe.", 1)]
+    [InlineData("Vi ber. Vi takker.", "Vi krever. Vi takker.", "Vi ber. De takker.", 0)]
+    [InlineData("bolig\narbeid", "hjem\narbeid", "bolig\njobb", 0)]
+    public void collides_within_one_sentence_only(string before, string mine, string theirs, int conflicts)
+    {
+        var parts = SectionHistory.PartsOf(Merge.Of(before, mine, theirs).BySentences());
+
+        Assert.Equal(conflicts, MergedText.Of(parts).Places.Length);
     }
 
     /// <summary>Nothing of two texts that were begun at the same time may be lost.</summary>

@@ -5,81 +5,160 @@ namespace NetworkBackend.Tests.Texts;
 
 public class MergingAnAmendment
 {
+    private static readonly string[] verbs = ["støtter", "støtter ikke", "avviser"];
+    private static readonly string[] endings = ["nå.", "senere!", "i 2027.", "for alle?"];
+
+    /// <summary>Each looks like the end of a sentence.</summary>
+    private static readonly string[] middles =
+    [
+        "f.eks. NAV", "bl.a. Oslo", "fra 1. januar", "innen 17. Mai", "per 1.3.2027", "jf. Meld. St. 23", "ca. 20 000",
+        "iht. Prop. 5 L", "ved prof. A. Hansen", "inkl. Bergen", "i kap. IV. Tvang", "«Hva nå?» Oslo", "hos\nNAV",
+        "(evt. KS)", "og/evt. NAV", "fra\n1. januar", "... Kanskje", "m.m. Utenom",
+    ];
+
     [Theory]
     [InlineData("En.\n\nTo.\n\nTre.", "Ein.\n\nTo.\n\nTri.", "En.\n\nTvo.\n\nTre.", "Ein.\n\nTvo.\n\nTri.")]
-    [InlineData("Vi ber om fire uker nå.", "De ber om fire uker da.", "Vi ber om seks uker nå.", "De ber om seks uker da.")]
     [InlineData("Vi ber. Vi takker.", "Vi takker.", "Vi ber. De takker.", "De takker.")]
     [InlineData("Ja. Ja. Ja.", "Nei. Ja. Tja.", "Ja. Jo. Ja.", "Nei. Jo. Tja.")]
-    [InlineData("En. To. Tre.", "En. To.", "En. Tre.", "En. ")]
+    [InlineData("En. To. Tre.", "En. To.", "En. Tre.", "En.")]
+    [InlineData("En.\n\nTo. Tre.\n\nNi.\n", "En.\n\nTo.\n\nNi.\n", "En.\n\nTre.\n\nNi.\n", "En.\n\nNi.\n")]
     [InlineData("Fire uker. To år.", "Seks uker. Tre år.", "Seks uker. To år.", "Seks uker. Tre år.")]
-    [InlineData("mer tid nå", "mer tid og ro nå", "mer hjelp og ro nå", "mer hjelp og ro nå")]
-    [InlineData("- bolig\n- tvang\n- lønn", "- hjem\n- tvang\n- jobb", "- bolig\n- frihet\n- lønn", "- hjem\n- frihet\n- jobb")]
-    [InlineData("Ja 😀 og nei", "Ja 😁 og nei", "Ja 😀 og tja", "Ja 😁 og tja")]
+    [InlineData("- bo\n- tvang\n- lønn", "- hus\n- tvang\n- jobb", "- bo\n- fri\n- lønn", "- hus\n- fri\n- jobb")]
+    [InlineData("1. bolig\n2. tvang", "1. hjem\n2. tvang", "1. bolig\n2. frihet", "1. hjem\n2. frihet")]
+    [InlineData("# Bolig\nVi ber.", "# Hjem\nVi ber.", "# Bolig\nVi krever.", "# Hjem\nVi krever.")]
     [InlineData("Ja. NAV vet.", "Ja. Vi ber. NAV vet.", "Ja. Også NAV vet.", "Ja. Vi ber. Også NAV vet.")]
-    [InlineData("Ja. NAV vet.", "Ja. Også NAV vet.", "Ja. Vi ber. NAV vet.", "Ja. Vi ber. Også NAV vet.")]
-    public void keeps_both_changes_once(string basedOn, string proposed, string current, string expected) =>
-        Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, proposed, current));
-
-    [Theory]
-    [InlineData("Gi oss 20 dager.", "Gi oss 30 dager.", "Gi dem nå 25 dager.", "oss 20", "dem nå 25")]
-    [InlineData("Gi oss 20 dager.", "Gi oss 30 dager.", "Gi oss 25 dager.", "20", "25")]
-    [InlineData("En. To ord. Tre.", "En. To tall. Tre.", "En. Tre.", "To ord. ", "")]
-    [InlineData("mer tid", "mer god tid", "mer fri tid", "", "fri ")]
-    [InlineData("Gi 1,5 mill.", "Gi 2,5 mill.", "Gi 1,8 mill.", "1,5", "1,8")]
-    [InlineData("Gi 20 000 kr.", "Gi 30 000 kr.", "Gi 20 500 kr.", "20 000", "20 500")]
-    [InlineData("Se § 3-1.", "Se § 4-1.", "Se § 3-2.", "3-1", "3-2")]
-    public void collides_on_the_same_words(string basedOn, string proposed, string current, string wanted, string now)
+    [InlineData("Vi ber.\n", "Vi ber. Takk.\n", "Vi ber nå. Takk.\n", "Vi ber nå. Takk.\n")]
+    [InlineData("Vi ber.\n", "Vi ber.\n\nTakk.\n", "Vi ber nå.\n", "Vi ber nå.\n\nTakk.\n")]
+    [InlineData("En. To.", "En.\n\nTo.", "En. Tvo.", "En.\n\nTvo.")]
+    [InlineData("En.  To. Tre.", "En. To. Tre.", "En.  To. Tri.", "En. To. Tri.")]
+    public void keeps_both_changes_once_in_either_order(string basedOn, string one, string other, string expected)
     {
-        var merged = Amendment.MergeInto(basedOn, proposed, current);
-
-        Assert.Equal((wanted.Trim(), now.Trim()), (merged.Conflict?.Wanted.Trim(), merged.Conflict?.Now.Trim()));
-        Assert.StartsWith(now, current[merged.Conflict!.From..], StringComparison.Ordinal);
-        Assert.Equal(proposed, Replacements.Apply(current, Amendment.Between(current, merged.Text)!.Value));
+        Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, one, other));
+        Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, other, one));
     }
 
-    /// <summary>The sentences share most of their words, which is what misleads a comparison.</summary>
+    [Theory]
+    [InlineData("Vi støtter forslaget.", "Vi støtter ikke forslaget.", "Vi avviser forslaget.")]
+    [InlineData("Det må åpent.", "Det må være åpent.", "Det skal være åpent.")]
+    [InlineData("Gi fire uker.", "**Gi fire uker.**", "Gi seks uker.")]
+    [InlineData("En. To ord. Tre.", "En. To tall. Tre.", "En. Tre.")]
+    [InlineData("En. Tre.", "En. Ja. Tre.", "En. Nei. Tre.")]
+    [InlineData("Vi ber. De går.", "Vi ber, og de går.", "Vi ber.")]
+    [InlineData("Vi ber. De går.", "Vi ber, og de går.", "Vi ber. De går ikke.")]
+    [InlineData("En. To. Tre. Ni.", "To. Tre. Ni. En.", "To. Tre. Ni.")]
+    [InlineData("En. To.", "Takk. En. To.", "En. To. Takk.")]
+    [InlineData("Vi ber.", "Vi ber ikke", "Vi ber. NAV betaler.")]
+    public void collides_in_either_order(string basedOn, string one, string other)
+    {
+        Assert.NotNull(Amendment.MergeInto(basedOn, one, other).Conflict);
+        Assert.NotNull(Amendment.MergeInto(basedOn, other, one).Conflict);
+    }
+
+    [Fact]
+    public void offers_the_authors_sentence_among_the_changes_of_others()
+    {
+        var merged = Amendment.MergeInto("Ja. Gi oss 20 dager.", "Ja. Gi oss 30 dager.", "Nei. Gi dem 20 dager.");
+
+        Assert.Equal(new("Nei. Gi oss 30 dager.", new("Gi oss 20 dager.", "Gi dem 20 dager.", From: 5)), merged);
+    }
+
+    [Fact]
+    public void merges_a_long_text_that_was_rewritten()
+    {
+        var old = string.Join(' ', Enumerable.Range(0, 5000).Select(it => $"Sak {it} haster."));
+        var rewritten = old.Replace("haster", "venter", StringComparison.Ordinal);
+
+        var merged = Amendment.MergeInto($"{old} Takk.", $"{rewritten} Takk.", $"{old} Hilsen oss.");
+
+        Assert.Equal(new($"{rewritten} Hilsen oss.", Conflict: null), merged);
+    }
+
+    /// <summary>The test knows its sentences from making them, and does not ask the splitter.</summary>
+    [Fact]
+    public void writes_no_sentence_of_its_own_in_any_order()
+    {
+        foreach (var seed in Seeds())
+        {
+            Random random = new(seed);
+            var original = Original(random);
+            var proposals = Enumerable.Range(0, 4).Select(_ => Amend(original, random)).ToArray();
+            var known = proposals.SelectMany(it => it).Concat(original).Select(it => it.Trim()).ToHashSet();
+            for (var order = 0; order < 3; order++)
+            {
+                random.Shuffle(proposals);
+                var text = TextOf(original);
+                foreach (var proposal in proposals)
+                {
+                    var merged = Amendment.MergeInto(TextOf(original), TextOf(proposal), text);
+                    text = merged.Conflict is null ? merged.Text : text;
+                    var rest = known.Aggregate(merged.Text, (left, it) => left.Replace(it, "", StringComparison.Ordinal));
+                    Assert.True(string.IsNullOrWhiteSpace(rest), $"seed {seed}: nobody wrote {rest}");
+                }
+            }
+        }
+    }
+
     [Fact]
     public void gives_the_same_text_in_any_order_for_different_sentences()
     {
-        foreach (var seed in Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 20_000, 100_000)))
+        foreach (var seed in Seeds())
         {
             Random random = new(seed);
-            var sentences = Enumerable.Range(0, random.Next(3, 12)).Select(it => Sentence.Any(it, random)).ToArray();
-            int[] authors = [0, 1, 2];
+            var original = Original(random);
+            var edits = original.Select((old, number) => (
+                Author: random.Next(4),
+                Text: old.Replace(old.Trim(), Sentence(number, random).Trim(), StringComparison.Ordinal))).ToArray();
+            int[] authors = [0, 1, 2, 1];
             random.Shuffle(authors);
             var text = TextAfter();
             foreach (var author in authors)
             {
                 var merged = Amendment.MergeInto(TextAfter(), TextAfter(author), text);
-                Assert.True(merged.Conflict is null, $"seed {seed}: {merged.Conflict}\n{TextAfter()}|{TextAfter(author)}|{text}");
+                Assert.True(merged.Conflict is null, $"seed {seed}: {merged.Conflict}");
                 text = merged.Text;
             }
 
             Assert.Equal((seed, TextAfter(authors)), (seed, text));
 
-            string TextAfter(params int[] some) => string.Concat(sentences.Select(it => some.Contains(it.Author) ? it.After : it.Before));
+            string TextAfter(params int[] some) =>
+                TextOf(original.Zip(edits, (old, edit) => some.Contains(edit.Author) ? edit.Text : old));
         }
     }
 
-    private sealed record Sentence(string Before, string After, int Author)
+    private static IEnumerable<int> Seeds() => Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 10_000, 60_000));
+
+    private static string TextOf(IEnumerable<string> sentences) => $"{string.Concat(sentences).Trim()}\n";
+
+    private static List<string> Original(Random random) =>
+        [.. Enumerable.Range(0, random.Next(4, 10)).Select(it => Sentence(it, random))];
+
+    private static string Sentence(int number, Random random)
     {
-        private static readonly string[] words = ["vi", "og", "ber", "om", "mer", "tid,"];
+        var space = random.Next(4) == 0 ? "\n\n" : " ";
+        return $"Vi {Any(verbs, random)} sak{number} {Any(middles, random)} og mer {Any(endings, random)}{space}";
+    }
 
-        public static Sentence Any(int number, Random random)
+    private static string Any(string[] choices, Random random) => choices[random.Next(choices.Length)];
+
+    private static List<string> Amend(List<string> original, Random random)
+    {
+        List<string> sentences = [.. original];
+        for (var edits = random.Next(1, 4); edits > 0; edits--)
         {
-            var (start, rest) = (Some(), Some());
-            var space = random.Next(4) == 0 ? "\n\n" : " ";
-            var after = random.Next(5) switch
+            var place = random.Next(sentences.Count);
+            var old = sentences[place];
+            sentences.RemoveAt(place);
+            string[] written = random.Next(7) switch
             {
-                0 => $"{Some()} sak{number} {rest}.{space}",
-                1 => $"{start} sak{number} {Some()}!{space}",
-                2 => $"{Some()} ny{number} {Some()}.{space}",
-                3 => $"{start} sak{number}. {Some()} ny{number} {rest}.{space}",
-                _ => space == " " ? "" : $"Kort{number}.{space}",
+                0 => [],
+                1 => [old, Sentence(random.Next(20, 23), random)],
+                2 or 3 => [old.Replace(" sak", " aldri sak", StringComparison.Ordinal)],
+                _ => [old.Replace("og mer", "uten mer", StringComparison.Ordinal)],
             };
-            return new($"{start} sak{number} {rest}.{space}", after, random.Next(4));
-
-            string Some() => string.Join(' ', random.GetItems(words, random.Next(1, 7)));
+            var isMoved = random.Next(8) == 0;
+            sentences.InsertRange(isMoved ? random.Next(sentences.Count) : place, written);
         }
+
+        return sentences;
     }
 }

@@ -1,0 +1,113 @@
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>A sentence, or the line breaks between two sentences.</summary>
+/// <param name="From">Its start in the text.</param>
+/// <param name="Text">Its characters.</param>
+/// <param name="Space">The white space between it and a sentence before it on the same line.</param>
+internal sealed record Segment(int From, string Text, string Space = " ")
+{
+    public int To => From + Text.Length;
+
+    public bool IsBreak => string.IsNullOrWhiteSpace(Text);
+}
+
+/// <summary>
+/// Splits Markdown into sentences. In doubt a sentence goes on: a missed end costs a question to a person, but a false
+/// one lets a merge join the halves of two people's sentences.
+/// </summary>
+internal static partial class SentenceSplitter
+{
+    private const string Openers = "*_«\"“‘'([";
+    private const string Closers = "*_»\"”’')]";
+
+    /// <summary>Those that their form does not give away, in Norwegian and English.</summary>
+    private static readonly FrozenSet<string> abbreviations = """
+        adm adr ang ansv apr approx art ass aug avd avsn bla ca cand co dep dept des dir disp div dok eg eks ekskl el
+        ea eng etc ev event evt feb febr feks fig fom forf forskr fung gen gov hoh hon ibid ie ifb ifbm ifl iflg ifm
+        ift iht inc incl inkl innb innst instr istf jan jamf joh jur kap kand kfr komm konst lovvedt maks max meld
+        mill min mva nat nov obs oct off okt omr omtr oppr org osv ot overl pga par pol pres prof prop psyk psykol
+        red ref reg rek repr res resp rev rundskr sek sen sep sept sos spes stip tab tidl tils tilsv ult univ utg
+        utv vedk vedl vedr vit vol vha andr edv henr sit
+        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+
+    /// <param name="text">The text.</param>
+    /// <param name="endsWithLine">True if no sentence goes on in the next line, as in a form's list.</param>
+    public static List<Segment> Split(string text, bool endsWithLine = false)
+    {
+        List<Segment> segments = [];
+        var start = 0;
+        var wordStart = 0;
+        var space = " ";
+        foreach (var gap in Gap().Matches(text).AsEnumerable())
+        {
+            var word = text.AsSpan(wordStart..gap.Index);
+            wordStart = gap.Index + gap.Length;
+            var rest = text.AsSpan(wordStart..);
+            var isNewLine = gap.ValueSpan.Contains('\n');
+            var endsBlock = isNewLine && (endsWithLine || EndsBlock(text, gap));
+            if (!endsBlock && !(IsLastWord(word) && BeginsSentence(rest)))
+            {
+                continue;
+            }
+
+            segments.Add(new(start, text[start..gap.Index], space));
+            start = wordStart;
+            space = gap.Value;
+            if (isNewLine)
+            {
+                segments.Add(new(gap.Index, gap.Value));
+                space = " ";
+            }
+        }
+
+        segments.Add(new(start, text[start..], space));
+        return segments.FindAll(it => it.Text.Length > 0);
+    }
+
+    /// <summary>A single line break within a paragraph is only a space in Markdown.</summary>
+    private static bool EndsBlock(string text, Match gap)
+    {
+        var before = text.AsSpan(..gap.Index);
+        var line = before[(before.LastIndexOf('\n') + 1)..];
+        var rest = text.AsSpan((gap.Index + gap.Length)..);
+        return gap.ValueSpan.Count('\n') > 1 || line is [] or ['#', ..] || rest.IsEmpty || BlockStart().IsMatch(rest);
+    }
+
+    private static bool BeginsSentence(ReadOnlySpan<char> text) =>
+        text.TrimStart(Openers) is [var first, ..] && char.IsUpper(first);
+
+    private static bool IsLastWord(ReadOnlySpan<char> word) => word.TrimEnd(Closers) switch
+    {
+        // A question in quotes or brackets can stand within a sentence.
+        [.., '!' or '?'] => word.TrimEnd("*_") is [.., '!' or '?'],
+        [.. var stem, '.'] => !MayBeAbbreviated(stem),
+        _ => false,
+    };
+
+    private static bool MayBeAbbreviated(ReadOnlySpan<char> word)
+    {
+        if (word is [.., ')' or '»' or '”' or '%'])
+        {
+            return false;
+        }
+
+        var stem = word[(word.LastIndexOfAny("/-–(") + 1)..].TrimStart(Openers).TrimEnd("*_\\");
+        return !Year().IsMatch(stem) && (ShortForm().IsMatch(stem) || abbreviations.Contains(stem.ToString()));
+    }
+
+    [GeneratedRegex(@"[ \t\r\n]+")]
+    private static partial Regex Gap();
+
+    [GeneratedRegex(@"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))")]
+    private static partial Regex BlockStart();
+
+    [GeneratedRegex(@"\A(?:19|20)\d\d\z")]
+    private static partial Regex Year();
+
+    /// <summary>Matches "f.eks", an initial, a Roman numeral, and what has no vowel, such as "jf" or an ordinal.</summary>
+    [GeneratedRegex(@"\.|\A(?:.|[IVX]+|[^aeiouyæøåéAEIOUYÆØÅ]*)\z")]
+    private static partial Regex ShortForm();
+}
