@@ -71,6 +71,7 @@ internal static class ConsultationWords
         /// <summary>Where a response stands that has not been sent.</summary>
         public string WhereItStands(ConsultationView it, SiteContext at) => it switch
         {
+            { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
                 $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Day(it.Deadline, words, at.Now)}",

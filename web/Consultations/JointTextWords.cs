@@ -11,6 +11,7 @@ internal static class JointTextWords
 {
     extension(SiteWords words)
     {
+        public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"];
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
@@ -83,6 +84,7 @@ internal static class JointTextWords
             var isSubmitted = text.Response == ResponseState.Submitted;
             return text.Profile.Kind switch
             {
+                _ when text.Profile.IsCancelled => words.HearingIsCancelled,
                 JointTextKind.OpEd when isSubmitted => kind,
                 JointTextKind.OpEd => $"{kind}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
                 JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => held,

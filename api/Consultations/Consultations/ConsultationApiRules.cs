@@ -67,6 +67,7 @@ internal static class ConsultationApiRules
         | `verdict` | the statements with which a centre explained its verdicts | `centre` |
         | `reason` | the reasons for reopening and abandoning the response | |
         | `file` | the submitted file, and the contact details in it | |
+        | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file | |
 
         While the response is in progress, you can erase only earlier versions of a section or statement, so write a new
         version first. Once the response is submitted or abandoned, you can erase current texts too. That also erases
@@ -92,6 +93,8 @@ internal static class ConsultationApiRules
           `lapsedSections` lists the changed sections, and `…/verdicts/{centre}/difference` shows the changes. The
           signature is valid again when the centre signs the new text, or the section is changed back to the signed
           text.
+        - If an op-ed gets another `title` or `issuer`, every verdict lapses on all sections, and must be given again.
+          Send both with the verdict to be sure that they are what the leader read.
         - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
         """);
 }

@@ -74,7 +74,7 @@ internal sealed class ConsultationCalendar : IEndpoints
         CalendarEntry Entry(string part, string label, DateTimeOffset time) => new(
             Uid: $"{consultation.Id}-{part}@consultations.network-backend",
             Sequence: consultation.Revision,
-            Status: CalendarStatus.Confirmed,
+            Status: profile.IsCancelled ? CalendarStatus.Cancelled : CalendarStatus.Confirmed,
             Starts: time,
             Ends: time,
             Created: open.Registered,

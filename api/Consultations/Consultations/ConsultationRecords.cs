@@ -213,6 +213,10 @@ internal sealed partial record ConsultationResponse(
     /// <summary>Keys of recovery topics, see <c>GET /v1/topics</c>.</summary>
     public ImmutableArray<string> Topics { get; init; }
 
+    /// <summary>True if the issuer has cancelled the hearing; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Cancelled { get; init; }
+
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
@@ -234,6 +238,7 @@ internal sealed partial record ConsultationResponse(
     {
         Kind = it.Profile.Kind,
         HeldAt = it.Profile.HeldAt,
+        Cancelled = it.Profile.IsCancelled ? true : null,
         Network = it.Profile.Network,
         Topics = it.Profile.Topics,
         Tag = EntityTag.Of(it.Revision,

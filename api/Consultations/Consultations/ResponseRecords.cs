@@ -164,7 +164,19 @@ internal sealed record VerdictRequest
     /// <summary>The time of a past verdict, for imports by operators. Omit it otherwise.</summary>
     public DateTimeOffset? At { get; init; }
 
-    public GivenVerdict ToVerdict() => new(Verdict, Except, Text, [.. Read.Select(it => new ReadSection(it.Section, it.Hash))], At);
+    /// <summary>The title that was read, such as an op-ed's headline. The verdict is refused if it has changed.</summary>
+    [StringLength(ConsultationProfileLimits.Title)]
+    public string? Title { get; init; }
+
+    /// <summary>The issuer that was read, such as an op-ed's newspaper. The verdict is refused if it has changed.</summary>
+    [StringLength(ConsultationProfileLimits.Issuer)]
+    public string? Issuer { get; init; }
+
+    public GivenVerdict ToVerdict() => new(Verdict, Except, Text, [.. Read.Select(it => new ReadSection(it.Section, it.Hash))], At)
+    {
+        Title = Title,
+        Issuer = Issuer,
+    };
 }
 
 /// <summary>A section without its text.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
@@ -84,6 +85,10 @@ public sealed partial record ConsultationProfile(
     /// <summary>Keys of the recovery topics.</summary>
     [Id(3)]
     public ImmutableArray<string> Topics { get; init; } = [];
+
+    /// <summary>True if the issuer has cancelled the hearing.</summary>
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCancelled { get; init; }
 
     /// <summary>When the text has to be ready. The deadline of an oral hearing is only for asking to take part.</summary>
     public DateTimeOffset ReadyBy(DateTimeOffset deadline) => HeldAt > deadline ? HeldAt.Value : deadline;

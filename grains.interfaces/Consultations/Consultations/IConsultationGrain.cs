@@ -31,6 +31,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// <summary>Closes the consultation before its deadline. Idempotent.</summary>
     [Alias("close")] Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation);
 
+    /// <summary>Records whether the issuer has cancelled the hearing, and tells the parties. Idempotent.</summary>
+    [Alias("set-cancelled")] Task<Outcome<ConsultationView>> SetCancelled(
+        Command command, bool isCancelled, CancellationToken cancellation);
+
     /// <summary>Notes that a centre does not want to answer, so that it is not asked again. Others still can. For its editors. Idempotent.</summary>
     [Alias("decline")] Task<Outcome<ConsultationView>> Decline(Command command, OrganisationId centre, CancellationToken cancellation);
 

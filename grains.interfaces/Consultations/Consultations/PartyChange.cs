@@ -19,6 +19,12 @@ public enum PartyChangeKind
 
     /// <summary>The oral hearing got a new time.</summary>
     HearingMoved,
+
+    /// <summary>The issuer cancelled the hearing.</summary>
+    HearingCancelled,
+
+    /// <summary>The issuer holds the cancelled hearing after all.</summary>
+    HearingReinstated,
 }
 
 /// <summary>A change that the parties of a joint text are told of.</summary>

@@ -26,6 +26,9 @@ public enum ResponsePart
 
     /// <summary>The submitted file.</summary>
     File,
+
+    /// <summary>The headline of a printed op-ed.</summary>
+    Title,
 }
 
 /// <summary>The request to erase texts of a joint response.</summary>

@@ -154,7 +154,16 @@ public sealed partial record GivenVerdict(
     ImmutableArray<int> Except,
     [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Text,
     ImmutableArray<ReadSection> Hashes,
-    DateTimeOffset? At = null);
+    DateTimeOffset? At = null)
+{
+    /// <summary>The title that was read; null to accept the current one.</summary>
+    [Id(0)]
+    public string? Title { get; init; }
+
+    /// <summary>The issuer or newspaper that was read; null to accept the current one.</summary>
+    [Id(1)]
+    public string? Issuer { get; init; }
+}
 
 /// <summary>A section in the version that somebody read.</summary>
 /// <param name="Number">The section's number.</param>
@@ -172,7 +181,12 @@ public sealed partial record ReadSection(int Number, string Hash);
 /// <param name="LapsedSections">Sections that changed after the signature. The signature does not count while there are any.</param>
 [GenerateSerializer, Immutable, Alias("verdict-view")]
 public sealed partial record VerdictView(
-    OrganisationId Centre, Verdict Verdict, bool HasAnswered, DateTimeOffset? At, ImmutableArray<int> Except, string? Text, ImmutableArray<int> LapsedSections);
+    OrganisationId Centre, Verdict Verdict, bool HasAnswered, DateTimeOffset? At, ImmutableArray<int> Except, string? Text, ImmutableArray<int> LapsedSections)
+{
+    /// <summary>True if the op-ed has got another headline or newspaper since. All sections have then lapsed.</summary>
+    [Id(0)]
+    public bool IsForEarlierHeadline { get; init; }
+}
 
 /// <summary>A joint response, as returned to participants.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>

@@ -188,4 +188,12 @@ public sealed partial record SubmissionView(
     /// <summary>The parties that speak at an oral hearing; empty for other kinds.</summary>
     [Id(2)]
     public ImmutableArray<OrganisationId> Speakers { get; init; } = [];
+
+    /// <summary>True if the headline of the op-ed was erased.</summary>
+    [Id(3)]
+    public bool IsTitleErased { get; init; }
+
+    /// <summary>True if the submitted file was erased.</summary>
+    [Id(4)]
+    public bool IsFileErased { get; init; }
 }

@@ -114,6 +114,9 @@ public static class WaitingTypes
     /// <summary>See the new time of an oral hearing.</summary>
     public const string HearingMoved = "response.hearing_moved";
 
+    /// <summary>See that the issuer has cancelled a hearing.</summary>
+    public const string HearingCancelled = "response.hearing_cancelled";
+
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
     public const string Discussion = "response.discussion";
 
@@ -228,7 +231,7 @@ public static class WaitingTypes
         Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
-        Joined, Resumed, HearingMoved, RingFirst, NamedPartner, NamedHost];
+        Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost];
 }
 
 /// <summary>Lists a centre's tasks. Stateless; any key works.</summary>

@@ -61,6 +61,11 @@ internal sealed partial record Consultation
     {
         var staysImported = change.LeftToOperator || change.Profile.ReadyBy(change.Deadline) == ReadyBy;
         var response = Response with { LeftToOperator = Response.LeftToOperator && staysImported };
+        if (change.Profile.IsCancelled != Profile.IsCancelled)
+        {
+            return response.WithHearingCancelled(change.Profile.IsCancelled);
+        }
+
         return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved();
     }
 

@@ -82,12 +82,16 @@ internal sealed partial record Consultation
         var rule = change.Rule ?? (isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule);
 
         // A committee can move its hearing after the notes are finished.
-        var movesOnlyHearing = IsOral && profile.Equals(Profile with { HeldAt = heldAt }) && rule.Equals(Rule);
+        var movesOnlyHearing = IsOral && rule.Equals(Rule)
+            && profile.Equals(Profile with { HeldAt = heldAt, Network = profile.Network });
+        var changesOnlyNetwork = profile.Equals(Profile with { Network = profile.Network })
+            && deadline == Deadline && rule.Equals(Rule);
         return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt)
             ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
             ? refusal
             : basedOn is not null && basedOn != Revision ? ConsultationRefusals.Stale(Revision)
             : profile.Equals(Profile) && deadline == Deadline && rule.Equals(Rule) ? Decision.AlreadySo
+            : Response.State == ResponseState.Submitted && changesOnlyNetwork ? Corrected(profile)
             : State == ConsultationState.Closed && !IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
             : Response.State == ResponseState.Submitted && !movesOnlyHearing ? ConsultationRefusals.IsSubmitted
             : Response.State is ResponseState.Signing or ResponseState.Ready
@@ -96,7 +100,7 @@ internal sealed partial record Consultation
             : IsOver && readyBy > now
                 ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline, rule), new ConsultationOpened())
             : IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : new ConsultationChanged(profile, deadline, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy));
+            : LapsingVerdicts(new(profile, deadline, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy)));
     }
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
@@ -123,6 +127,14 @@ internal sealed partial record Consultation
         (_, ConsultationState.Closed) => Decision.AlreadySo,
         _ when Response.IsUnderWay => ConsultationRefusals.ResponseUnderWay,
         _ => new ConsultationClosed(false),
+    };
+
+    /// <summary>It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.</summary>
+    public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) => ForItself(by) switch
+    {
+        { } refusal => refusal,
+        _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
+        _ => Corrected(Profile with { IsCancelled = isCancelled }),
     };
 
     /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
@@ -176,6 +188,7 @@ internal sealed partial record Consultation
         {
             Revision = Revision + 1, Profile = it.Profile, Deadline = it.Deadline, Rule = it.Rule, LeftToOperator = it.LeftToOperator,
             Response = ResponseAfter(it),
+            IsTitleErased = IsTitleErased && it.Profile.Title == Profile.Title,
         },
         ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
         ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
@@ -185,6 +198,8 @@ internal sealed partial record Consultation
         ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
         ConsultationClosed it => this with { Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline },
         ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with { Revision = Revision + 1, Response = Response.With(change) },
+        ResponseRedacted { Part: ResponsePart.Title } =>
+            this with { Revision = Revision + 1, Response = Response.With(change), IsTitleErased = true },
         ResponseRedacted when Response.State == ResponseState.Submitted => this with { Revision = Revision + 1, Response = Response.With(change) },
         _ => this with { Response = Response.With(change) },
     };
@@ -216,11 +231,18 @@ internal sealed partial record Consultation
             yield return new(ReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () => [new ConsultationClosed(true)]);
         }
 
+        if (Profile.IsCancelled)
+        {
+            yield break;
+        }
+
         foreach (var step in Response.Steps(Plan, Planning.Reminders(ReadyBy, Rule), now))
         {
             yield return step;
         }
     }
+
+    private ConsultationChanged Corrected(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
 
     private Refusal? ForItself(Caller by, bool coordinates = false) => Response.IsBegun && by.MayEditFor(Response.Lead) ? null : ForOwner(by, coordinates);
 

@@ -31,7 +31,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// <summary>The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing is its issuer's.</summary>
     public EventTexts Texts { get; } = EventTexts.At("section.title", "reason");
 
-    public int SnapshotForm => 3;
+    public int SnapshotForm => 4;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -39,6 +39,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     {
         ConsultationDiscovered it => $"created the consultation {id} for {it.Owner}",
         ConsultationChanged => $"changed the details of the consultation {id}",
+        HeadlineChanged => $"asked for new verdicts on the op-ed {id}, which has another headline or newspaper",
         ConsultationOpened => $"opened the consultation {id}",
         ConsultationClosed { AtDeadline: true } => $"closed the consultation {id} at its deadline",
         ConsultationClosed => $"closed the consultation {id}",
@@ -108,9 +109,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             or ConsultationNetworkRemoved;
 
     /// <summary>Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may see them.</summary>
+    /// <remarks>The headline of an op-ed stays in its events when it is erased, so it is never shown.</remarks>
     public ConsultationEvent Shown(ConsultationEvent change) => change switch
     {
         VerdictGiven { Verdict: var it } => new VerdictGiven(it with { Verdict = Verdict.None, Except = [], TextHash = null, Read = [], Findings = [] }),
+        ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it => it with { Profile = it.Profile with { Title = "" } },
+        ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it => it with { Profile = it.Profile with { Title = "" } },
         FindingConfirmed => new FindingConfirmed(default),
         CentresReminded it => it with { Centres = [] },
         _ => change,

@@ -43,6 +43,7 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(LeadChanged), "consultation.lead_changed")]
 [JsonDerivedType(typeof(PartyChangesSeen), "consultation.party_changes_seen")]
 [JsonDerivedType(typeof(SpeakersChosen), "consultation.speakers_chosen")]
+[JsonDerivedType(typeof(HeadlineChanged), "consultation.headline_changed")]
 internal abstract record ConsultationEvent;
 
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, which does not close automatically.</summary>
@@ -52,6 +53,9 @@ internal sealed record ConsultationDiscovered(
 /// <summary><c>LeftToOperator</c> is set if the deadline had passed before the change and still has.</summary>
 internal sealed record ConsultationChanged(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule, bool LeftToOperator = false)
     : ConsultationEvent;
+
+/// <summary>An op-ed got another headline or newspaper, so the verdicts that were given until now no longer count.</summary>
+internal sealed record HeadlineChanged : ConsultationEvent;
 
 internal sealed record ConsultationOpened : ConsultationEvent;
 

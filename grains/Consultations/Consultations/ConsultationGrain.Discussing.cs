@@ -5,6 +5,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
@@ -142,7 +143,9 @@ internal sealed partial class ConsultationGrain
 
         var it = Journal.Durable.State;
         var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section => !it.Response.IsPart(section));
-        return new ResponseSteps([.. it.Response.StepsFor(organisation, it.Milestones, it.ReadyBy, !sections.IsEmpty)], sections)
+        var steps = it.Response.StepsFor(organisation, it.Milestones, it.ReadyBy, !sections.IsEmpty)
+            .Where(step => !it.Profile.IsCancelled || step.Type == WaitingTypes.HearingCancelled);
+        return new ResponseSteps([.. steps], sections)
         {
             PartyChanges = it.Response.UnseenBy(organisation),
             Replaced = [.. it.Response.Replaced.Where(one => one.Of == organisation).Select(one => new ReplacedText(one.Section, one.Version, one.By))],

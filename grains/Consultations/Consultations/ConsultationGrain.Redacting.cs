@@ -26,8 +26,10 @@ internal sealed partial class ConsultationGrain
         }
 
         ImmutableArray<string> hashes = [.. found.Distinct()];
-        return await Answer(
-            command, it => it.Response.Redact(command.By, redaction, hashes).Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
+        var outcome = await Answer(
+            command, it => it.Redact(command.By, redaction, hashes).Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
             ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)), cancellation);
+        await outbox.DispatchSoon(Id, Journal, cancellation);
+        return outcome;
     }
 }

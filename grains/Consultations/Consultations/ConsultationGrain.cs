@@ -39,7 +39,10 @@ internal sealed partial class ConsultationGrain(
     {
         var coordinates = await Coordinates(command.By, cancellation);
         var foreign = await CheckNetwork(change.Network, command.By, cancellation);
-        return await Hearing(command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign), cancellation);
+        var outcome = await Hearing(
+            command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign), cancellation);
+        await outbox.DispatchSoon(Id, Journal, cancellation);
+        return outcome;
     }
 
     public async Task<Outcome<ConsultationView>> Open(Command command, CancellationToken cancellation)
@@ -50,6 +53,9 @@ internal sealed partial class ConsultationGrain(
     }
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) => Hearing(command, it => it.Close(command.By), cancellation);
+
+    public Task<Outcome<ConsultationView>> SetCancelled(Command command, bool isCancelled, CancellationToken cancellation) =>
+        Hearing(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
 
     public Task<Outcome<ConsultationView>> Decline(Command command, OrganisationId centre, CancellationToken cancellation) =>
         Hearing(command, it => it.Decline(command.By, centre), cancellation);
@@ -188,7 +194,7 @@ internal sealed partial class ConsultationGrain(
         return await Answer(
                 command,
                 it => it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                    .Unless(GivenVerdictFields.All.Check(verdict)).UnlessClosed(closed, _ => closed),
+                    .Unless(GivenVerdictFields.All.Check(verdict) ?? it.CheckHeadline(verdict)).UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = stored }, cancellation);
     }
 
@@ -221,7 +227,7 @@ internal sealed partial class ConsultationGrain(
         }
 
         var differences = ImmutableArray.CreateBuilder<SectionDifference>();
-        foreach (var number in response.LapsedOn(given!))
+        foreach (var number in response.LapsedOn(given! with { IsForEarlierHeadline = false }))
         {
             var now = response.Sections[number - 1];
             var read = given!.Read.FirstOrDefault(it => it.Number == number) is { } was

@@ -232,4 +232,7 @@ internal static class ConsultationRefusals
 
     public static Refusal ChangedSinceRead(string sections) => new(
         RefusalKind.Conflict, "verdict.text_changed", $"The text has changed since you read it. Read these sections again: {sections}.");
+
+    public static Refusal HeadlineChangedSinceRead() =>
+        ChangedSinceRead("") with { Detail = "The `title` or `issuer` has changed since you read it. Read it again." };
 }

@@ -39,11 +39,18 @@ internal sealed partial record JointResponse
         CannotArrange(by, section, notOpen) is { } refusal ? refusal : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
 
     /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
-    public ImmutableArray<int> LapsedOn(CentreVerdict given) => !given.IsSignature ? [] :
-    [
-        .. given.LapsedOn(Parts),
-        .. given.Read.Select(it => it.Number).Union(given.Except).Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
-    ];
+    /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
+    public ImmutableArray<int> LapsedOn(CentreVerdict given) => given switch
+    {
+        { IsForEarlierHeadline: true } =>
+            [.. Parts.Select(it => it.Number).Union(LapsedOn(given with { IsForEarlierHeadline = false }))],
+        { IsSignature: false } => [],
+        _ =>
+        [
+            .. given.LapsedOn(Parts),
+            .. given.Read.Select(it => it.Number).Union(given.Except).Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
+        ],
+    };
 
     private Decision<ConsultationEvent> Arranged(ImmutableArray<int> numbers) =>
         numbers.SequenceEqual(Parts.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);

@@ -24,9 +24,10 @@ internal sealed partial record JointResponse
     public ImmutableArray<OrganisationId> Speakers =>
         Kind == JointTextKind.OralHearing && ChosenSpeakers.IsEmpty ? [Lead] : ChosenSpeakers;
 
-    /// <summary>The speakers that the document may name.</summary>
+    /// <summary>The speakers that the document may name: those who signed, as far as that is no secret.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> NamedSpeakers => ForSignersOnly ? Speakers.Intersect(Named.Select(it => it.Centre)) : Speakers;
+    public IEnumerable<OrganisationId> NamedSpeakers =>
+        ShowsVerdicts ? Speakers.Intersect(Signatures.Select(it => it.Centre)) : [];
 
     private Refusal? IfSubmitted => State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : null;
 
@@ -88,6 +89,15 @@ internal sealed partial record JointResponse
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 
     public JointResponse WithHearingMoved() => Telling(new(PartyChangeKind.HearingMoved, Lead), actor: null);
+
+    /// <summary>A party that has not seen the opposite yet needs only the latest word.</summary>
+    public JointResponse WithHearingCancelled(bool isCancelled)
+    {
+        var kind = isCancelled ? PartyChangeKind.HearingCancelled : PartyChangeKind.HearingReinstated;
+        var others = Unseen.RemoveAll(
+            it => it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated);
+        return (this with { Unseen = others }).Telling(new(kind, Lead), actor: null);
+    }
 
     private JointResponse With(ResponseReopened reopened)
     {

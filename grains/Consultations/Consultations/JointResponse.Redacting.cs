@@ -90,6 +90,6 @@ internal sealed partial record JointResponse
     private bool IsCurrent(CentreVerdict given) => Verdicts.Any(it => it.Centre == given.Centre && it.TextHash == given.TextHash);
 
     /// <summary>True if the submitted file contains what is erased.</summary>
-    private bool IsInFile(ResponseRedaction it) => it.Part == ResponsePart.Verdict
+    private bool IsInFile(ResponseRedaction it) => it.Part is ResponsePart.Verdict or ResponsePart.Title
         || (it.Part == ResponsePart.Section && Sections.Any(section => section.Number == it.Number && section.Version == it.Version));
 }

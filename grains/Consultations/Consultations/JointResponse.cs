@@ -197,6 +197,7 @@ internal sealed partial record JointResponse
         ResponseReopened it => With(it),
         ResponseAbandoned it => this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash ?? ReasonHash },
         VerdictGiven it => this with { Verdicts = With(it.Verdict) },
+        HeadlineChanged => this with { Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })] },
         CentresReminded it => this with { RemindedFor = it.For },
         SignOffEnded it => this with { SignOff = it.Outcome },
         ResponseReady => this with { State = ResponseState.Ready },
@@ -206,7 +207,7 @@ internal sealed partial record JointResponse
         {
             State = ResponseState.Submitted,
             Submission = it.Submission,
-            Unseen = Unseen.RemoveAll(unseen => unseen.Change.Kind != PartyChangeKind.HearingMoved),
+            Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
         },
         SubmissionChanged it => this with { Submission = Submission! with { Facts = it.Facts } },
         OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },

@@ -29,6 +29,8 @@ internal static class Notices
             OutcomeRecorded => Notify("response.outcome", centres),
             CentresReminded reminded => Notify("response.reminder", reminded.Centres),
             SectionWritten written => Notify("response.signature_lapsed", LapsedBy(it), JournalJson.Write(ImmutableArray.Create(written.Section.Number))),
+            HeadlineChanged => Notify(
+                "response.signature_lapsed", LapsedBy(it), JournalJson.Write(it.After.Response.Parts.Select(part => part.Number))),
             SectionsArranged arranged => Notify(
                 "response.signature_lapsed", LapsedBy(it), JournalJson.Write(it.Before.Response.Parts.Select(part => part.Number).Except(arranged.Numbers))),
             _ => [],

@@ -12,6 +12,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
 {
     private const string Abandoned = "abandoned";
     private const string SignatureWithdrawn = "signature-withdrawn";
+    private const string TitleErased = "title-erased";
     private const string PartyGone = "party-left";
     private const string LeadHandedOver = "lead-handed-over";
 
@@ -27,6 +28,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
                 .SelectMany(it => Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])),
             .. change.Events.OfType<PartyLeft>().Select(it => new Removal(PartyGone, it.Party.Value)),
             .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
+            .. change.Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title }).Select(_ => new Removal(TitleErased)),
             .. RemovedNetworks.Steps(change.Before.RemovedFrom, change.After.RemovedFrom),
             .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
         ];
@@ -39,6 +41,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         {
             Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
             LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
+            TitleErased => state.EraseTitle([], RemovalContext.Reason.Body),
             PartyGone => Leave(state, new(removal.Subject)),
             SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
                 response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),

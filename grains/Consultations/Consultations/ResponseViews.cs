@@ -40,7 +40,10 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             var words = shows && given?.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
             verdicts.Add(shows
                 ? new(centre, given!.Verdict, true, given.At, given.Except, words, it.LapsedOn(given))
-                : new(centre, Verdict.None, given is not null, given?.At, [], null, []));
+                {
+                    IsForEarlierHeadline = given.IsForEarlierHeadline,
+                }
+                : new(centre, Verdict.None, given is { IsForEarlierHeadline: false }, given?.At, [], null, []));
         }
 
         return new(
@@ -92,6 +95,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsFull: isFull)
         {
             Speakers = [.. of.Response.NamedSpeakers],
+            IsTitleErased = of.IsTitleErased,
+            IsFileErased = of.Response.Redacted.Contains(it.Stored),
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? it.At,
         };

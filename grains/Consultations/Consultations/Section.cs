@@ -56,6 +56,10 @@ internal sealed record CentreVerdict(
     /// <summary>The passages of the statement that a person must review before publication.</summary>
     public ImmutableArray<KnownFinding> Findings { get; init; } = [];
 
+    /// <summary>True if the op-ed has got another headline or newspaper since.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForEarlierHeadline { get; init; }
+
     [JsonIgnore]
     public bool IsSignature => Verdict is Verdict.Sign or Verdict.SignExcept;
 
@@ -66,6 +70,7 @@ internal sealed record CentreVerdict(
 
     /// <summary>True if both are equal except for their time.</summary>
     public bool EqualsExceptTime(CentreVerdict other) => (Centre, Verdict, TextHash) == (other.Centre, other.Verdict, other.TextHash)
+        && IsForEarlierHeadline == other.IsForEarlierHeadline
         && Except.SequenceEqual(other.Except) && Read.SequenceEqual(other.Read);
 }
 

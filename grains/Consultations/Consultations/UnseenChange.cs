@@ -6,11 +6,14 @@ namespace NetworkBackend.Consultations;
 /// <summary>A change that one of the parties has not seen yet. The changes of a text are numbered from 1.</summary>
 internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change, int Number)
 {
+    public bool IsAboutHearing() => Change.Kind is PartyChangeKind.HearingMoved or PartyChangeKind.HearingCancelled;
+
     public string TaskType() => Change.Kind switch
     {
         PartyChangeKind.Added when Change.Party == Recipient => WaitingTypes.Joined,
-        PartyChangeKind.Resumed => WaitingTypes.Resumed,
+        PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => WaitingTypes.Resumed,
         PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
+        PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
         _ => WaitingTypes.Parties,
     };
 }

@@ -60,6 +60,9 @@ internal sealed record FoundHearing(Uri Address, string Title, string Issuer, st
 
     /// <summary>When an oral hearing begins; null if the list does not say.</summary>
     public DateTimeOffset? HeldAt { get; init; }
+
+    /// <summary>True if the issuer has cancelled it. It may then have lost its deadline.</summary>
+    public bool IsCancelled { get; init; }
 }
 
 /// <summary>Parses lists of hearings, and the pages of single hearings.</summary>
@@ -140,13 +143,17 @@ internal static partial class HearingReader
         var isWritten = hearing.TryGetProperty("skriftlig", out var written) && written.ValueKind == JsonValueKind.True;
         var toTakePart = isWritten ? null : Time(Text(hearing, "anmodningsfrist_dato_tid"));
         var forNotes = Time(Text(hearing, "innspillsfrist"));
-        return Text(hearing, "id") is not { } id || titles is not [var title, ..] || (toTakePart ?? forNotes) is not { } deadline
-            || Text(hearing, "horing_status") is "Avlyst" or "Avholdt" ? null
+        var deadline = toTakePart ?? forNotes;
+        var status = Text(hearing, "horing_status");
+        var isCancelled = string.Equals(status, "Avlyst", StringComparison.OrdinalIgnoreCase);
+        var isComing = deadline is not null && status != "Avholdt";
+        return Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled) ? null
             : new(new($"{Stortinget}{Uri.EscapeDataString(id)}"), title, committee is null ? "Stortinget" : $"Stortinget, {committee}",
                 cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null), deadline)
             {
                 Subject = string.Join(' ', [.. titles, committee]), IsOral = toTakePart is not null, NotesDeadline = toTakePart is null ? null : forNotes,
                 HeldAt = toTakePart is null ? null : FirstSitting(hearing),
+                IsCancelled = isCancelled,
             };
     }
 

@@ -90,7 +90,11 @@ internal sealed partial class HearingWatch(
 
     private async Task Compare(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
-        if (!await IsSeen(hearing, cancellation))
+        if (hearing.IsCancelled)
+        {
+            await FollowStatus(hearing, cancellation);
+        }
+        else if (!await IsSeen(hearing, cancellation))
         {
             await Discover(hearing, owner, cancellation);
         }
@@ -98,6 +102,28 @@ internal sealed partial class HearingWatch(
         {
             await MoveSitting(hearing, cancellation); // first, because a deadline after the hearing is refused
             await Move(hearing.Address, IdOf(hearing.Address), deadline, cancellation); // this list contains the deadline
+            await FollowStatus(hearing, cancellation); // last, so that the work resumes with the new dates
+        }
+    }
+
+    /// <summary>Cancels a known hearing with its issuer, or takes that back.</summary>
+    private async Task FollowStatus(FoundHearing hearing, CancellationToken cancellation)
+    {
+        var known = await readModel.Query(
+            $"""
+            SELECT c.id AS id, c.revision AS revision, c.profile AS profile
+            FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
+            WHERE s.address = {hearing.Address.AbsoluteUri}
+            """,
+            row => (
+                Id: new ConsultationId(row.Text("id")),
+                Revision: row.Long("revision"),
+                Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile"))),
+            cancellation);
+        foreach (var (id, revision, _) in known.Where(it => it.Profile.IsCancelled != hearing.IsCancelled))
+        {
+            Command command = new(Caller.System, $"hearing:{id}:status:{revision}", "");
+            await GrainFactory.Consultation(id).SetCancelled(command, hearing.IsCancelled, cancellation);
         }
     }
 

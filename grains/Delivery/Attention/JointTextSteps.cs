@@ -76,6 +76,10 @@ internal static class JointTextSteps
             "Høringen har fått ny tid: ",
             "Høyringa har fått ny tid: ",
             "The hearing has a new time: "],
+        WaitingTypes.HearingCancelled => say[
+            "Høringen er avlyst: ",
+            "Høyringa er avlyst: ",
+            "The hearing is cancelled: "],
         _ => null,
     };
 }

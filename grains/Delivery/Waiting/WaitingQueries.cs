@@ -79,7 +79,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
                 tasks.AddRange(waiting.Steps.Select(
-                    it => new WaitingTask(it.Type, profile.Title, it.Until, Consultation: id)
+                    it => new WaitingTask(it.Type, profile.Title, profile.IsCancelled ? null : it.Until, Consultation: id)
                         { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind, Change = it.Change }));
             }
         }
@@ -93,18 +93,28 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     private async Task<IEnumerable<WaitingTask>> Hearings(OrganisationId centre, CancellationToken cancellation)
     {
         var coordinates = await GrainFactory.MayEditForAll(new(null, centre, Role.Editor, [], null), cancellation);
-        return await readModel.Query(
+        var found = await readModel.Query(
             $"""
-            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline, c.kind AS kind FROM consultation_row c
+            SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
             WHERE c.state = 'discovered' AND c.deadline > {clock.GetUtcNow()}
               AND (c.owner = {centre.Value} OR ({(coordinates ? 1L : 0L)} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
               AND NOT EXISTS (SELECT 1 FROM consultation_declined d WHERE d.consultation = c.id AND d.centre = {centre.Value})
             ORDER BY c.deadline, c.id LIMIT {(long)AtOnce}
             """,
-            row => new WaitingTask(
-                WaitingTypes.Hearing, JournalJson.Read<ConsultationProfile>(row.Text("profile")).Title, row.Time("deadline"),
-                Consultation: new ConsultationId(row.Text("id"))) { TextKind = row.Value<JointTextKind>("kind") },
+            row => (
+                Id: new ConsultationId(row.Text("id")),
+                Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile")),
+                Deadline: row.Time("deadline")),
             cancellation);
+        return
+        [
+            .. from hearing in found
+               where !hearing.Profile.IsCancelled
+               select new WaitingTask(WaitingTypes.Hearing, hearing.Profile.Title, hearing.Deadline, hearing.Id)
+               {
+                   TextKind = hearing.Profile.Kind,
+               },
+        ];
     }
 
     private async Task<IEnumerable<WaitingTask>> Updates(Caller staff, OrganisationId centre, CancellationToken cancellation)

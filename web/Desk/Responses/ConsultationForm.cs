@@ -18,11 +18,19 @@ internal static class ConsultationForm
 
         // An oral hearing without a deadline of its own has its time as the deadline.
         var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
-        var form = new Form<ConsultationProfile>(profile) { Version = stored?.Revision ?? 0, Stream = ("consultation", $"{stored?.Id}") }
-            .Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
+        var form = new Form<ConsultationProfile>(profile) { Version = stored?.Revision ?? 0, Stream = ("consultation", $"{stored?.Id}") };
+        var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with { IsRequired = profile.HeldAt is not null };
+        var day = Field.Date(words.For(kind).AskDeadline, "frist", deadline) with { IsRequired = !isOral };
+        if (stored?.Response == ResponseState.Submitted)
+        {
+            // The rest is in the submitted file.
+            return WithNetwork(isOral ? form.Add(time).Add(day) : form);
+        }
+
+        form.Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
             .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
-            .Add(isOral ? Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with { IsRequired = profile.HeldAt is not null } : null)
-            .Add(Field.Date(words.For(kind).AskDeadline, "frist", deadline) with { IsRequired = !isOral });
+            .Add(isOral ? time : null)
+            .Add(day);
         if (kind != JointTextKind.OpEd)
         {
             form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
@@ -31,9 +39,11 @@ internal static class ConsultationForm
                 .Text(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
         }
 
-        return form
-            .Folded(Form.Unplaced).Add(LabelFields.Network(at, networks, profile), (it, typed) => it with { Network = LabelFields.NetworkIn(typed) })
+        return WithNetwork(form)
             .Folded(at.Site.Words.Topics).Add(LabelFields.Topics(at, profile), (it, typed) => it with { Topics = LabelFields.TopicsIn(typed) });
+
+        Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) => others.Folded(Form.Unplaced)
+            .Add(LabelFields.Network(at, networks, profile), (it, typed) => it with { Network = LabelFields.NetworkIn(typed) });
     }
 
     private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest request) =>

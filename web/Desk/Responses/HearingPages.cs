@@ -102,7 +102,8 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
         var isOral = model.Kind == JointTextKind.OralHearing;
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
-        if ((DeadlineIn(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : null)) is not { } deadline)
+        Moment? settled = model.Hearing is { Response: ResponseState.Submitted } sent ? new(sent.Deadline, null) : null;
+        if ((DeadlineIn(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled)) is not { } deadline)
         {
             return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
         }

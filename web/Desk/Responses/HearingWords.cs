@@ -7,6 +7,10 @@ internal static class HearingWords
 {
     extension(DeskWords words)
     {
+        public string OnlyNetworkChanges => words[
+            "Teksten er ferdig og kan ikke endres. Dere kan fortsatt vise den i et nettverk dere er med i.",
+            "Teksten er ferdig og kan ikkje endrast. De kan framleis vise han i eit nettverk de er med i.",
+            "The text is final and cannot change. You can still show it in a network that you belong to."];
         public string NewHearing => words["Ny høring", "Ny høyring", "New consultation"];
         public string NewHearingLead => words[
             "Har dere funnet en høring dere vil svare på? Skriv den inn her, så kan sentrene svare sammen.",

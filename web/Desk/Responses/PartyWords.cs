@@ -32,6 +32,10 @@ internal static class PartyWords
         public string LeaveText => words["Vi trekker oss", "Vi trekkjer oss", "We are leaving"];
         public string HearingIsAt => words["Høringen er", "Høyringa er", "The hearing is on"];
         public string WhoSpeaks => words["Hvem har ordet?", "Kven har ordet?", "Who speaks?"];
+        public string OnlySignersSpeak => words[
+            "Notatet nevner bare dem som har signert.",
+            "Notatet nemner berre dei som har signert.",
+            "The notes name only those who have signed."];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
         public string SignaturesNeeded(int count) => words[
             $"Minst {count} må signere. Tallet er det samme om noen kommer til eller trekker seg.",
@@ -54,6 +58,14 @@ internal static class PartyWords
                 "Høringen har fått ny tid. Den står øverst på siden.",
                 "Høyringa har fått ny tid. Ho står øvst på sida.",
                 "The hearing has a new time. It is at the top of the page."],
+            PartyChangeKind.HearingCancelled => words[
+                "Høringen er avlyst. Teksten deres er tatt vare på.",
+                "Høyringa er avlyst. Teksten dykkar er teken vare på.",
+                "The hearing is cancelled. Your text is kept."],
+            PartyChangeKind.HearingReinstated => words[
+                "Høringen blir likevel noe av.",
+                "Høyringa blir likevel noko av.",
+                "The hearing goes ahead after all."],
             _ => words[
                 $"{name} leder arbeidet nå.",
                 $"{name} leier arbeidet no.",

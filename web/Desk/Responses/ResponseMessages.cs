@@ -19,6 +19,7 @@ internal sealed class ResponseMessages : IDeskMessages
             "De er tekne med. Les teksten",
             "You have been added. Read the text"),
         new("response.resumed", "Arbeidet er i gang igjen", "Arbeidet er i gang att", "The work has resumed"),
+        new("response.hearing_cancelled", "Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"),
         new("response.hearing_moved", "Høringen har fått ny tid", "Høyringa har fått ny tid", "The hearing has a new time"),
         new("response.signature", "Signer høringssvaret", "Signer høyringssvaret", "Sign the joint response"),
         new(

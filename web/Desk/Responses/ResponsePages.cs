@@ -57,7 +57,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
         new("beginResponse", "POST", "/desk/{organisation}/svar/{id}/start", Role.Editor, Start),
         new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
-            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp", "lukk"] },
+            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp", "lukk", "slett-overskrift"] },
         new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
             { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave] },
         new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
@@ -210,12 +210,16 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
     {
         "ikke" => (await consultation.Decline(it.Command(), it.Organisation, cancellation)).Refusal,
         "likevel" => (await consultation.Reconsider(it.Command(), it.Organisation, cancellation)).Refusal,
+        "slett-overskrift" => (await consultation.Redact(it.Command(), HeadlineRedaction(it), cancellation)).Refusal,
         "lukk" => (await consultation.Close(it.Command(), cancellation)).Refusal,
         "nok" => (await consultation.EndSigning(it.Command(), cancellation)).Refusal,
         "apne" => (await consultation.Reopen(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         "gi-opp" => (await consultation.Abandon(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         _ => it.At.Words.UnknownButton,
     }, cancellation);
+
+    private static ResponseRedaction HeadlineRedaction(DeskRequest request) =>
+        new(ResponsePart.Title, Number: null, Version: null, Centre: null, request.Line("grunn"));
 
     /// <summary>Asks about the unconfirmed findings in the sections; null if none are left.</summary>
     private async Task<DeskResponse?> AskAboutFindings(DeskRequest it, ConsultationId id, CancellationToken cancellation)

@@ -56,8 +56,12 @@ internal sealed class SigningPages(IGrainFactory grains, PageRenderer renderer) 
                    && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
                select new ReadSection(int.Parse(field.Key["lest-".Length..], CultureInfo.InvariantCulture), field.Value.ToString()),
         ];
-        var judged = await grains.Consultation(id).Judge(
-            it.Command(), it.Organisation, new(it.Choice("svar", Verdict.None), except, it.TextOrNull("ord"), read), cancellation);
+        GivenVerdict verdict = new(it.Choice("svar", Verdict.None), except, it.TextOrNull("ord"), read)
+        {
+            Title = it.Form["overskrift"],
+            Issuer = it.Form["avis"],
+        };
+        var judged = await grains.Consultation(id).Judge(it.Command(), it.Organisation, verdict, cancellation);
         return judged.Succeeded ? DeskResponse.To($"{it.At.Home}/svar/{id}", "svart") : await Show(it.With(judged.Refusal), id, cancellation);
     }
 }

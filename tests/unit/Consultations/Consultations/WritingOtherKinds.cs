@@ -90,6 +90,79 @@ public class WritingOtherKinds
         Assert.Equal(Kbt, Assert.Single(chosen.After(chosen.Leave(Leader(Varres), Varres)).Response.Speakers));
     }
 
+    [Theory, InlineData("Ny", null, 2), InlineData(null, "Ny avis", 2), InlineData(null, null, 0)]
+    public void asks_everybody_again_after_a_new_headline_or_newspaper(string? title, string? issuer, int asked)
+    {
+        var signed = SigningOf(opEd).Signed(Kbt);
+        var reopened = Reopened(signed.After(signed.Judge(signed.Says(Varres, Verdict.Abstain))));
+        var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
+
+        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon));
+        var signing = changed.Frozen().After(it => it.BeginSigning(Editor(Kbt), changed.Plan, null, Noon));
+
+        Assert.Equal(asked, signing.Response.Unanswered.Count());
+        Assert.Equal(ResponseState.Ready, signing.Signed(Kbt, Varres).Response.State);
+    }
+
+    [Fact]
+    public void keeps_signatures_over_a_stored_change_and_over_the_title_of_a_hearing()
+    {
+        var stored = Reopened(SigningOf(opEd).Signed(Kbt));
+        var hearing = Reopened(SigningOf(Found).Signed(Kbt));
+        var renamed = hearing.Change(Editor(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon);
+        ConsultationChanged released = new(stored.Profile with { Title = "Ny" }, Deadline, stored.Rule);
+
+        Assert.Single(stored.With(released).Response.Signatures);
+        Assert.Single(hearing.After(renamed).Response.Signatures);
+    }
+
+    [Fact]
+    public void erases_only_a_printed_headline_and_repeats_that_after_a_restore()
+    {
+        ResponseRedaction title = new(ResponsePart.Title, Number: null, Version: null, Centre: null, "Bedt om det");
+        var ready = SigningOf(opEd).Signed(Kbt, Varres);
+        var printed = ready.After(ready.Submit());
+        var erasure = printed.Redact(Editor(Kbt), title, ["stored"]);
+        var erased = printed.After(erasure);
+
+        Assert.Equal(2, erased.Response.Signatures.Count());
+        Assert.Equal("so", Word(erased.Redact(Editor(Kbt), title, ["stored"])));
+        Assert.Equal(ConsultationRefusals.NotTheLead, printed.Redact(Editor(Varres), title, []).Refusal);
+        Assert.Equal(ConsultationRefusals.TextStillStands, ready.Redact(Editor(Kbt), title, []).Refusal);
+        Assert.Equal(ConsultationRefusals.NoSuchText, Begun.Redact(Editor(Kbt), title, []).Refusal);
+
+        ResponseRemovals removals = new();
+        var step = Assert.Single(removals.In(new(printed, erasure.Events, erased, Editor(Kbt), DateOnly.MinValue)));
+        Assert.Equal("Uten tittel", printed.After(removals.Repeat(printed, step, new("stream", Noon))).Profile.Title);
+    }
+
+    [Theory]
+    [InlineData(Verdict.Sign, true)]
+    [InlineData(Verdict.Abstain, false)]
+    [InlineData(Verdict.NoComment, false)]
+    [InlineData(Verdict.Dissent, false)]
+    public void names_a_speaker_only_after_it_signed(Verdict verdict, bool isNamed)
+    {
+        var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres])).Signed(Kbt);
+        var answered = chosen.After(chosen.Judge(chosen.Says(Varres, verdict), verdict == Verdict.Dissent ? "Nei" : null));
+
+        Assert.Empty(chosen.Response.NamedSpeakers);
+        Assert.Equal(isNamed, answered.Response.NamedSpeakers.Contains(Varres));
+    }
+
+    [Fact]
+    public void pauses_the_schedule_while_the_hearing_is_cancelled()
+    {
+        var signing = SigningOf(oral);
+        var cancelled = signing.After(signing.SetCancelled(Editor(Kbt), isCancelled: true));
+        var reinstated = cancelled.After(cancelled.SetCancelled(Editor(Kbt), isCancelled: false));
+
+        Assert.Equal("so", Word(cancelled.Due(cancelled.ReadyBy)));
+        Assert.Equal("so", Word(cancelled.SetCancelled(Editor(Kbt), isCancelled: true)));
+        Assert.Equal(signing.NextDue, reinstated.NextDue);
+        Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.UnseenBy(Kbt)).Kind);
+    }
+
     [Fact]
     public void refuses_what_does_not_fit()
     {
@@ -99,6 +172,8 @@ public class WritingOtherKinds
         Assert.Equal("consultation.no_schedule", Word(Discover(opEd with { Rule = new(3, 2, 1, []) })));
         Assert.Equal("consultation.unknown_topic", Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } })));
     }
+
+    private static Consultation Reopened(Consultation text) => text.After(text.Reopen(Editor(Kbt), "Retting", "hash", Noon));
 
     private static Consultation Moved(Consultation hearing, int days) =>
         hearing.After(hearing.Change(Editor(Kbt), null, ConsultationChange.None with { HeldAt = new(Deadline.AddDays(days), null) }, Noon));

@@ -46,7 +46,8 @@ public class ReadingHearings
               { "id": 10006002, "horing_status": "Avlyst", "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "horing_sak_info_liste": [{ "sak_korttittel": "Avlyst" }] },
               { "id": 10006003, "horing_status": "Planlagt", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/", "horing_sak_info_liste": [{ "sak_korttittel": "Uten frist" }] } ] }
             """, "application/json"), now);
-        var hearing = Assert.Single(found);
+        Assert.Equal([false, true], found.Select(it => it.IsCancelled));
+        var hearing = found[0];
         Assert.Equal(("Opptrappingsplan for psykisk helse", "Stortinget, Helse- og omsorgskomiteen", "Meld. St. 5 (2026–2027)"),
             (hearing.Title, hearing.Issuer, hearing.Reference));
         Assert.Equal(DateTimeOffset.FromUnixTimeMilliseconds(1802818800000), hearing.Deadline);

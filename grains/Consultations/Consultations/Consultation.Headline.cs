@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The title of an op-ed is its authors' own words, so they sign it and can erase it.</summary>
+internal sealed partial record Consultation
+{
+    public bool IsTitleErased { get; init; }
+
+    /// <summary>Refuses a verdict from a page that was opened before the headline or the newspaper changed.</summary>
+    public Refusal? CheckHeadline(GivenVerdict verdict)
+    {
+        var isCurrent = (verdict.Title ?? Profile.Title) == Profile.Title
+            && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer;
+        return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
+    }
+
+    /// <param name="by">The caller.</param>
+    /// <param name="redaction">The request.</param>
+    /// <param name="texts">The hashes of all texts that it concerns. For the headline, that is the submitted file.</param>
+    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts) =>
+        Response.CannotRedact(by) switch
+        {
+            { } refusal => refusal,
+            _ when redaction.Part != ResponsePart.Title => Response.Redact(by, redaction, texts),
+            _ when !IsOpEd => ConsultationRefusals.NoSuchText,
+            _ when Response.State != ResponseState.Submitted => ConsultationRefusals.TextStillStands,
+            _ => EraseTitle(texts.RemoveAll(Response.Redacted.Contains), redaction.Reason),
+        };
+
+    /// <summary>A restore can repeat this on an op-ed that is not printed yet, which then needs a new headline.</summary>
+    public Decision<ConsultationEvent> EraseTitle(ImmutableArray<string> texts, string reason)
+    {
+        if (IsTitleErased)
+        {
+            return Decision.AlreadySo;
+        }
+
+        return ImmutableArray.Create<ConsultationEvent>(
+            Corrected(Profile with { Title = ErasedTexts.Untitled }),
+            new ResponseRedacted(ResponsePart.Title, Number: null, Version: null, Centre: null, texts, reason));
+    }
+
+    /// <summary>An event of its own, so that the changes that earlier releases recorded leave their verdicts valid.</summary>
+    private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
+    {
+        var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer;
+        return IsOpEd && isNew && !Response.Verdicts.IsEmpty ? [change, new HeadlineChanged()] : [change];
+    }
+}
