@@ -5,6 +5,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -26,18 +27,19 @@ internal static class MembershipEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<MembershipResponse>>> List(
-        NetworkId id, MembershipListFilter filter, IGrainFactory grains, CancellationToken cancellation)
+        NetworkId id, MembershipListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
     {
         var network = await grains.Network(id).Get(cancellation);
         return network.Refusal is { } refusal
             ? refusal.ToProblem()
             : filter.Page.Of(
-                await grains.NetworkQueries.Members(id, filter.ToFilter(), filter.Page.After, filter.Page.Fetch, cancellation),
+                await grains.NetworkQueries.Members(id, filter.ToFilter(caller), filter.Page.After, filter.Page.Fetch, cancellation),
                 membership => membership.Member.Value, MembershipResponse.From);
     }
 
-    private static async Task<ApiResult<MembershipResponse>> Get(NetworkId id, OrganisationId member, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.NetworkQueries.Membership(id, member, cancellation)).ToResult(MembershipResponse.From);
+    private static async Task<ApiResult<MembershipResponse>> Get(
+        NetworkId id, OrganisationId member, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
+        (await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation)).ToResult(MembershipResponse.From);
 
     private static async Task<ApiResult<MembershipResponse>> Invite(
         NetworkId id, Write<MembershipRequest> write, IGrainFactory grains, CancellationToken cancellation) =>

@@ -4,6 +4,7 @@ using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Documents;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 
 namespace NetworkBackend.Api.Networks;
@@ -13,7 +14,8 @@ internal sealed record MembershipListFilter(MembershipState? State, MembershipRo
 {
     public Problem? Problem => Page.Problem;
 
-    public MembershipFilter ToFilter() => new(State, Role is { } role ? EnumNames.Of(role) : null);
+    public MembershipFilter ToFilter(Caller by) =>
+        new(State, Role is { } role ? EnumNames.Of(role) : null) { SeenBy = by };
 
     public static ValueTask<MembershipListFilter?> BindAsync(HttpContext http)
     {

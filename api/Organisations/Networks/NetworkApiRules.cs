@@ -26,6 +26,15 @@ internal static class NetworkApiRules
         has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
         """);
 
+    public static ApiRule Rejections => new([NetworkOperations.ListMemberships, NetworkOperations.GetMembership], """
+        An application or invitation that ended without a membership has the state `left`. Only the organisation itself,
+        the network's coordinators and operators see it.
+        """);
+
+    public static ApiRule Leaving => new([NetworkOperations.LeaveNetwork], """
+        Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
+        """);
+
     public static ApiRule Starting => new([NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork], """
         Any leader can start a regional or learning network, and their organisation becomes its coordinator. A leader
         cannot take the name of another network or an organisation; case, spaces and punctuation do not count.
@@ -36,10 +45,12 @@ internal static class NetworkApiRules
 
     public static ApiRule Removing => new([NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity], """
         The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
-        other network. An activity keeps its page and its participants.
+        other network. An activity keeps its page and its participants, and its announcement leaves with it.
+        Removing only the announcement leaves the activity in the network.
 
         The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
         `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
+        Acknowledging the task at the desk erases it, too.
         """);
 
     public static ApiRule RemovingOthers => new([NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation], """

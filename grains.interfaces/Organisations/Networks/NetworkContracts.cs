@@ -179,7 +179,12 @@ public sealed partial record NetworkRemoval(
 /// <param name="State">In this state.</param>
 /// <param name="Role">With this role.</param>
 [GenerateSerializer, Immutable, Alias("membership-filter")]
-public sealed partial record MembershipFilter(MembershipState? State, string? Role);
+public sealed partial record MembershipFilter(MembershipState? State, string? Role)
+{
+    /// <summary>Only what this caller may see; null for all.</summary>
+    [Id(0)]
+    public Caller? SeenBy { get; init; }
+}
 
 /// <summary>A current or former member of a network.</summary>
 /// <param name="Organisation">The organisation.</param>
@@ -214,6 +219,10 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns an organisation's membership in a network, or <c>membership.not_found</c>.</summary>
     [Alias("membership")] Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation);
+
+    /// <summary>The same for a caller. Only its two sides see an application or invitation that came to nothing.</summary>
+    [Alias("membership-seen-by")] Task<Outcome<MembershipView>> MembershipSeenBy(
+        Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation);
 
     /// <summary>Returns the current and former members of a network by organisation id, after a cursor.</summary>
     [Alias("participants")] Task<ImmutableArray<Participant>> Participants(NetworkId network, string? after, int limit, CancellationToken cancellation);

@@ -117,6 +117,14 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         }
     }
 
+    /// <summary>Whoever opens the meeting sees who attends, so only the activity itself gives its link out.</summary>
+    public ActivityEvent Shown(ActivityEvent change) => change switch
+    {
+        ActivityProposed it => it with { Facts = it.Facts with { Meeting = null } },
+        ActivityChanged it => it with { Facts = it.Facts with { Meeting = null } },
+        _ => change,
+    };
+
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Activity, ActivityEvent> happened) => happened.Change switch
     {
         OrganiserDeclined it => happened.After.Parties.Append(it.Centre),

@@ -137,6 +137,11 @@ internal sealed record Membership
         _ => this,
     };
 
+    /// <summary>A former member whose new application came to nothing is shown as it was when it left.</summary>
+    public Membership WithoutRejection() => State == MembershipState.Left && Periods is [.., var (since, until)]
+        ? this with { Role = TookPartAs!, Since = since, Until = until }
+        : this;
+
     public MembershipView View(NetworkId network, OrganisationId member, long version) => new(network, member, version, Role, State, Since, Until);
 
     /// <summary>True if the date lies before the end of the previous membership.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
@@ -21,20 +22,19 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
 
     public Task<ImmutableArray<MembershipView>> Members(NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation)
     {
-        Conditions where = new(
-            ("network =", network.Value), ("state =", filter.State?.Word()), ("role =", filter.Role),
-            ("member >", after));
-        return readModel.Query(
-            where.Of($"SELECT member, version, membership FROM membership_row WHERE {where} ORDER BY member LIMIT {where.Value((long)limit)}"),
-            row => JournalJson.Read<Membership>(row.Text("membership")).View(network, new(row.Text("member")), row.Long("version")),
-            cancellation);
+        Conditions where = new(("state =", filter.State?.Word()), ("role =", filter.Role), ("member >", after));
+        return Memberships(filter.SeenBy ?? Caller.System, network, where, limit, cancellation);
     }
 
-    public async Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation) =>
-        await readModel.Query(
-            $"SELECT version, membership FROM membership_row WHERE network = {network.Value} AND member = {member.Value}",
-            row => JournalJson.Read<Membership>(row.Text("membership")).View(network, member, row.Long("version")),
-            cancellation) is [var found] ? found : MembershipRefusals.NotFound;
+    public Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation) =>
+        MembershipSeenBy(Caller.System, network, member, cancellation);
+
+    public async Task<Outcome<MembershipView>> MembershipSeenBy(
+        Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation)
+    {
+        var found = await Memberships(by, network, new Conditions(("member =", member.Value)), limit: 1, cancellation);
+        return found is [var membership] ? membership : MembershipRefusals.NotFound;
+    }
 
     public Task<ImmutableArray<Participant>> Participants(NetworkId network, string? after, int limit, CancellationToken cancellation) => readModel.Query(
         $"""
@@ -125,6 +125,32 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             organisation.Value),
         row => row.Text("network"),
         cancellation);
+
+    private async Task<ImmutableArray<MembershipView>> Memberships(
+        Caller by, NetworkId network, Conditions where, int limit, CancellationToken cancellation)
+    {
+        var own = by.Role >= Role.Reader ? by.Organisation : null;
+        var seesAll = by.IsOperator || (own is not null && await Coordinates(network, own.Value, cancellation));
+        where.When("network =", network.Value);
+        if (!seesAll)
+        {
+            where.Add($"(state <> 'left' OR took_part OR member = {where.Value(own?.Value ?? "")})");
+        }
+
+        var query = where.Of($"""
+            SELECT member, version, membership FROM membership_row
+            WHERE {where} ORDER BY member LIMIT {where.Value((long)limit)}
+            """);
+        return await readModel.Query(query, Shown, cancellation);
+
+        MembershipView Shown(IRow row)
+        {
+            OrganisationId member = new(row.Text("member"));
+            var membership = JournalJson.Read<Membership>(row.Text("membership"));
+            var shown = seesAll || member == own ? membership : membership.WithoutRejection();
+            return shown.View(network, member, row.Long("version"));
+        }
+    }
 
     /// <summary>The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all updates.</summary>
     private static Statement PublicUpdates(NetworkId network) => Statement.Of($"""

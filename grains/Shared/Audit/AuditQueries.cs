@@ -46,6 +46,7 @@ internal sealed class AuditQueries(
         var query = new AuditListQuery(
             filter with { Stream = stream, Organisation = by.IsOperator ? filter.Organisation : by.Organisation }, after, until, before, limit + 1);
         var found = await details.AddTo(await readModel.Query(query.Rows, View, cancellation), cancellation);
+        found = await AuditVisibility.Apply(GrainFactory, by, found, cancellation);
         return found.Length > limit
             ? new AuditPage(found[..limit], found[limit - 1].Position)
             : new AuditPage(found, query.IsExact ? null : await Rest(query, cancellation));

@@ -33,7 +33,7 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     private static readonly (string Word, string Secret)[] secrets =
     [
         ("name", "Karianne Fjell"), ("address", "karianne.fjell@"), ("draft", "Utkastet"), ("participant", "Perolav Strand"), ("note", "Penicillinallergi"),
-        ("uncorrected", "Uredigert"),
+        ("uncorrected", "Uredigert"), ("meeting", "hemmelig-rom"),
     ];
 
     private readonly Dictionary<string, string> names = [];
@@ -179,6 +179,8 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             owner = home, kind = "course", title = "Utkastet til et kurs", format = "digital", starts = later, ends = later.AddHours(1),
             organisers = new[] { declined }, partners = new[] { new { id = names["partner"], role = "speaker" } }, pools = new { digital = new { } },
         });
+        var edit = new { summary = "Endret etter invitasjonen." };
+        (await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)).IsStatus(200);
         names["offering"] = await Made("/v1/offerings", new
         {

@@ -26,6 +26,10 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     [Fact]
     public Task shows_each_link_what_its_kind_allows() => Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
 
+    [Fact]
+    public Task hides_in_the_audit_log_what_the_activity_hides() =>
+        Compare(table.Rows.Where(it => it.Name is "listAudit" or "getActivity"));
+
     [Fact, Trait("Size", "long")]
     public Task shows_no_secret_in_any_other_place() => Compare(table.Rows);
 
