@@ -22,9 +22,9 @@ internal static class ShareWords
         public string JointItems => words["Felles saker", "Felles saker", "Joint updates"];
         public string AsWritten => words["Slik det er skrevet", "Slik det er skrive", "As it was written"];
         public string AllIsOptional => words[
-            "Uten valg får du alt. Setter du flere kryss under én overskrift, er det nok at ett av dem passer.",
-            "Utan val får du alt. Set du fleire kryss under éi overskrift, er det nok at eitt av dei passar.",
-            "Choose nothing to get everything. If you tick several boxes under one heading, one match is enough."];
+            "Uten valg får du alt som sentrene står bak. Setter du flere kryss under én overskrift, er det nok at ett av dem passer.",
+            "Utan val får du alt som sentera står bak. Set du fleire kryss under éi overskrift, er det nok at eitt av dei passar.",
+            "Choose nothing to get all that the centres stand behind. If you tick several boxes under one heading, one match is enough."];
         public string FixedStartWarning => words[
             "Lista begynner alltid på datoen du valgte, også når den er passert. Tøm «Fra og med» for å vise det som kommer.",
             "Lista byrjar alltid på datoen du valde, også når han er passert. Tøm «Frå og med» for å vise det som kjem.",

@@ -291,6 +291,10 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Removes its network for good. Page and participants stay. For leaders of the network's coordinators. Idempotent.</summary>
     [Alias("remove-network")] Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command, NetworkRemoval removal, CancellationToken cancellation);
+
+    /// <summary>Ends the task about a removal, and erases its reason. For the owner's editors. Idempotent.</summary>
+    [Alias("acknowledge-removal")] Task<Refusal?> AcknowledgeRemoval(
+        Command command, NetworkId network, CancellationToken cancellation);
 }
 
 /// <summary>A cursor in the log of seat assignments.</summary>

@@ -39,7 +39,7 @@ public sealed partial record WaitingTask(
     [Id(1)]
     public NetworkId? Network { get; init; }
 
-    /// <summary>Which network has removed an offering or a joint text, and why.</summary>
+    /// <summary>Which network has removed the item, and why.</summary>
     [Id(2)]
     public NetworkRemoval? Removal { get; init; }
 

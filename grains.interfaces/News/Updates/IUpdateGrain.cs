@@ -139,4 +139,8 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("remove-network")] Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command, NetworkRemoval removal, CancellationToken cancellation);
+
+    /// <summary>Ends the task about a removal, and erases its reason. For the owner's editors. Idempotent.</summary>
+    [Alias("acknowledge-removal")] Task<Refusal?> AcknowledgeRemoval(
+        Command command, NetworkId network, CancellationToken cancellation);
 }

@@ -166,7 +166,12 @@ public interface IMembershipGrain : IGrainWithStringKey
 /// <param name="IsMember">True if the organisation is a member now.</param>
 /// <param name="MembersPublish">True if members that are not centres may own items in it.</param>
 [GenerateSerializer, Immutable, Alias("network-standing")]
-public sealed partial record NetworkStanding(NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false);
+public sealed partial record NetworkStanding(NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false)
+{
+    /// <summary>True if the organisation is one of its coordinators.</summary>
+    [Id(0)]
+    public bool Coordinates { get; init; }
+}
 
 /// <summary>A coordinator has removed its network from an item, for good.</summary>
 /// <param name="Network">The network.</param>
@@ -213,6 +218,9 @@ public interface INetworkQueries : IGrainWithStringKey
     /// <summary>Returns networks by id, after a cursor.</summary>
     [Alias("list")] Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation);
 
+    /// <summary>Returns the national networks by id, also closed ones. Only operators create them.</summary>
+    [Alias("national")] Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation);
+
     /// <summary>Returns a network's memberships by member id, after a cursor.</summary>
     [Alias("members")] Task<ImmutableArray<MembershipView>> Members(
         NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation);
@@ -249,4 +257,8 @@ public interface INetworkQueries : IGrainWithStringKey
 
     /// <summary>Returns the networks in which an organisation may begin a new item.</summary>
     [Alias("open-to")] Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>The same for an update, which a coordinator may also post after the last day.</summary>
+    [Alias("open-to-news")] Task<ImmutableArray<NetworkId>> OpenToNews(
+        OrganisationId organisation, CancellationToken cancellation);
 }

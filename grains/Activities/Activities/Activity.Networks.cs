@@ -18,7 +18,7 @@ internal static class MemberActivityRefusals
 {
     public static Refusal NoNetwork { get; } = new(
         RefusalKind.Forbidden, "activity.needs_network",
-        "A member's activity needs a `network` that the member belongs to, that is open, and that has `membersPublish`.");
+        "A member's activity needs an open `network` that the member coordinates, or belongs to with `membersPublish`.");
 
     public static Refusal HasOffering { get; } = new(
         RefusalKind.Invalid, "activity.offering_of_member", "A member's activity belongs to no offering. Leave `offering` out.");
@@ -41,10 +41,23 @@ internal sealed partial record Activity
         : !IsPublic || Facts!.Profile.Network != removal.Network ? NetworkRefusals.NoSuchItem
         : new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
 
+    public Decision<ActivityEvent> AcknowledgeRemoval(Caller by, NetworkId network, ImmutableArray<string> reasons) =>
+        ForAnswering(by, Owner) switch
+        {
+            { } refusal => refusal,
+            _ when reasons.IsEmpty || !Removals.Any(it => it.Network == network && it.Reason is not null) =>
+                Decision.AlreadySo,
+            _ => new ActivityRedacted(reasons, "Begrunnelsen er lest.") { Network = network },
+        };
+
+    /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
+    public ImmutableArray<RemovedNetwork> RemovalTasks() =>
+        [.. Removals.Select(it => new RemovedNetwork(it.Network, HasUnreadRemoval && it.Reason is not null ? "" : null))];
+
     /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
     /// <param name="decision">The decision.</param>
     /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
-    /// <param name="open">The networks in which an owner that is a member may begin something.</param>
+    /// <param name="open">The networks in which the owner may begin something.</param>
     public Decision<ActivityEvent> WithinNetwork(Decision<ActivityEvent> decision, Caller by, ImmutableArray<NetworkId> open)
     {
         if (decision.Events.IsDefaultOrEmpty)
@@ -58,8 +71,19 @@ internal sealed partial record Activity
             return NetworkRefusals.Removed;
         }
 
-        return decision.Unless(after.IsOfMember ? CheckMember(after, by, open) : null);
+        return decision.Unless(after.IsOfMember ? CheckMember(after, by, open) : CheckCentre(after, by, open));
     }
+
+    private Refusal? CheckCentre(Activity after, Caller by, ImmutableArray<NetworkId> open) =>
+        after.Facts!.Profile.Network switch
+        {
+            { } network when network != Facts?.Profile.Network && !by.IsOperator && !open.Contains(network) =>
+                NetworkRefusals.NotOpenToOwner,
+            _ => null,
+        };
+
+    private Activity WithoutReasonOf(NetworkId network) =>
+        this with { Removals = [.. Removals.Select(it => it.Network == network ? it with { Reason = null } : it)] };
 
     private Refusal? CheckMember(Activity after, Caller by, ImmutableArray<NetworkId> open)
     {

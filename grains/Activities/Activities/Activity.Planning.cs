@@ -108,8 +108,8 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) => ForAnswering(by, centre) switch
     {
         { } refusal => refusal,
-        _ when revision == Revision && centre == Owner && HasUnreadRemoval => new RemovalSeen(),
         _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
+        _ when revision == Revision && centre == Owner && HasUnreadRemoval => new RemovalSeen(),
         _ => Decision.AlreadySo,
     };
 

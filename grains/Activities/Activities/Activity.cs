@@ -266,6 +266,7 @@ internal sealed partial record Activity
             ReasonHash = it.ReasonHash,
             Shapes = Shapes is [.. var earlier, var last] ? [.. earlier, last with { ReasonHash = it.ReasonHash }] : Shapes,
         },
+        ActivityRedacted { Network: { } network } => WithoutReasonOf(network),
         ActivityRedacted => this with { Redactions = Redactions + 1, Removals = [.. Removals.Select(it => it with { Reason = null })] },
         ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
         SeatsPlanned it => Revised(it.At) with { Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital), SharesUntil = it.Seats.SharesUntil },

@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
@@ -27,7 +28,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public ImmutableArray<string> Tables { get; } =
         ["activity_row", "activity_label", "activity_notice", "registration_notice", AttendanceRows.Table, "change", Deadlines.Table, SearchDocument.Table,
-            PictureUses.Table, FollowUpRows.Table, Mentions.Table];
+            PictureUses.Table, FollowUpRows.Table, Mentions.Table, RemovedNetworks.Table];
 
     public ImmutableArray<string> Writing { get; } = ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
@@ -89,6 +90,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         SeatsChanged { Changes: [var it] } => $"changed the registration {it.Registration} for the activity {id}",
         SeatsChanged it => $"changed {it.Changes.Length} registrations for the activity {id}",
         RegistrantsForgotten => $"erased the names of the participants of the activity {id}",
+        ActivityRedacted { Network: { } network } => $"read why the network {network} removed the activity {id}",
         ActivityRedacted => $"erased earlier texts of the activity {id}",
         ActivityMessageSent => $"sent a message to the participants of the activity {id}",
         DoorLinkMade => $"made a link for the door of the activity {id}",
@@ -132,7 +134,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown or PrivateLinkReplaced => happened.After.Organisers,
         ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
         MemberAnswered it => happened.After.Parties.Union([it.Member]),
-        ActivityNetworkRemoved => [happened.After.Owner],
+        ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
         _ => happened.After.Parties,
     };
 
@@ -141,6 +143,8 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         .. ActivityRows.Of(happened),
         .. ActivityRows.Notices(happened),
         .. AttendanceRows.Of(happened),
+        .. happened.After.RemovalTasks().Rows(
+            $"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
         .. FollowUpRows.Of(happened),
         .. ActivityNotices.Of(happened),
         .. Change(happened),

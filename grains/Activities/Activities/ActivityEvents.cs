@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using NetworkBackend.Agendas;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
@@ -232,7 +233,12 @@ internal sealed record RegistrantsForgotten : ActivityEvent;
 /// <summary>The texts of earlier descriptions and programmes were erased.</summary>
 /// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>
-internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Reason) : ActivityEvent;
+internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Reason) : ActivityEvent
+{
+    /// <summary>Set if only the reason was erased for which this network removed the activity.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NetworkId? Network { get; init; }
+}
 
 /// <summary>The organisers sent a message to the participants.</summary>
 /// <param name="TextHash">The hash of its text.</param>

@@ -1,5 +1,6 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Activities;
@@ -18,6 +19,11 @@ internal sealed partial class ActivityGrain
 
         var closed = await GrainFactory.ClosedAmong(plan.Profile.Partners.Select(it => it.Id), by, cancellation);
         plan = plan with { Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) } };
+
+        if (plan.Profile.Network is { } network && !await GrainFactory.MayName(by, plan.Owner, [network], cancellation))
+        {
+            plan = plan with { Profile = plan.Profile with { Network = null } };
+        }
 
         // Pictures belong to a centre, which may have deleted it.
         return plan.Profile.Picture is { Value.Length: > 0 } picture

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Activities;
 
@@ -10,23 +11,38 @@ internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
     {
-        var refusal = await GrainFactory.CheckRemoval(command.By, removal, cancellation);
-        var outcome = await Record(command, it => refusal ?? it.RemoveNetwork(removal, Clock.Now()), AppendExtras.None, cancellation);
-        await DispatchSoon(outcome, cancellation);
-        return outcome.Select(_ => removal);
+        return await GrainFactory.RemoveFromNetwork(command.By, removal, _ => Remove(), cancellation);
+
+        async Task<Outcome<Versioned<Activity>>> Remove()
+        {
+            var outcome = await Record(command, it => it.RemoveNetwork(removal, Clock.Now()), AppendExtras.None, cancellation);
+            await DispatchSoon(outcome, cancellation);
+            return outcome;
+        }
     }
 
-    /// <summary>The networks in which the owner may begin something. Not looked up for a centre, which needs none.</summary>
-    private async Task<ImmutableArray<NetworkId>> OpenNetworks(CancellationToken cancellation) =>
-        Journal.Durable.State is { IsOfMember: true } activity ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
+    public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
+    {
+        ImmutableArray<string> hashes = [.. await RemovalReasons(network, cancellation)];
+        var outcome = await Record(
+            command, it => it.AcknowledgeRemoval(command.By, network, hashes),
+            ErasedTexts.Of(Journal.Stream, hashes), cancellation);
+        return outcome.Refusal;
+    }
 
-    /// <summary>The hashes of the coordinators' reasons. They are erased with the earlier texts.</summary>
-    private async Task<List<string>> RemovalReasons(CancellationToken cancellation)
+    /// <summary>The networks in which the owner may begin something.</summary>
+    private async Task<ImmutableArray<NetworkId>> OpenNetworks(CancellationToken cancellation) =>
+        Journal.Durable.State is { Facts: not null } activity ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
+
+    /// <summary>The hashes of the coordinators' reasons: of one network, or of all.</summary>
+    private async Task<List<string>> RemovalReasons(NetworkId? network, CancellationToken cancellation)
     {
         List<string> hashes = [];
-        await foreach (var (recorded, _) in Journal.History(cancellation))
+        await foreach (var (recorded, after) in Journal.History(cancellation))
         {
-            if (recorded.Type == "activity.network_removed" && EventTexts.HashOf(recorded.Payload) is { } hash)
+            var isMeant = recorded.Type == "activity.network_removed"
+                && (network is null || after.Removals[^1].Network == network);
+            if (isMeant && EventTexts.HashOf(recorded.Payload) is { } hash)
             {
                 hashes.Add(hash);
             }

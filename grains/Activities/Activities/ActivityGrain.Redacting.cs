@@ -26,7 +26,7 @@ internal sealed partial class ActivityGrain
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
             var replaced = await ErasedTexts.Replaced(Journal, events, it => it is ActivityProposed or ActivityChanged, cancellation);
-            replaced = before.Removals.IsEmpty ? replaced : [.. replaced.Union(await RemovalReasons(cancellation))];
+            replaced = before.Removals.IsEmpty ? replaced : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
             var (reasons, messages) = await ReasonsAndMessages(cancellation);
             var loose = await store.ReadTexts(Journal.Stream, [.. reasons.Union(messages).Where(it => it != before.ReasonHash)], cancellation);
             var extras = ErasedTexts.Of(Journal.Stream, replaced);

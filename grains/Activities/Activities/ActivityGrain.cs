@@ -43,7 +43,7 @@ internal sealed partial class ActivityGrain(
         var members = await GrainFactory.MembersAmong([activity.Owner, .. activity.InviteMembers], cancellation);
         context = context with { NotCentres = context.NotCentres.RemoveAll(it => it == activity.Owner && members.Contains(it)) };
         context = context with { IsOfMember = members.Contains(activity.Owner) };
-        var open = context.IsOfMember ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
+        var open = await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
         var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
         OrganisationId[] named = [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)];

@@ -4,6 +4,7 @@ using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -20,7 +21,6 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string Unlisted = "unlisted";
     private const string OrganiserLeft = "organiser-left";
     private const string PartnerRemoved = "partner-removed";
-    private const string RemovedByNetwork = "removed-by-network";
     private const string NetworkRemoved = "network-removed";
     private const string DayCancelled = "day-cancelled";
     private const string DoorLinkEnded = "door-link-ended";
@@ -44,7 +44,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. Removal.Regained(OrganiserLeft, before.InvitedMembers.Accepted, after.InvitedMembers.Accepted),
             .. Removal.OfList(PartnerRemoved, before.Facts.Profile.Partners.Select(NameOf), after.Facts.Profile.Partners.Select(NameOf)),
             .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
-            .. Removal.Lost(RemovedByNetwork, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
+            .. Removal.Lost(RemovedNetworks.Step, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
             .. Removal.OfList(NetworkRemoved, Networks(before.Facts), Networks(after.Facts)),
             .. CancelledDays(before.Facts, after.Facts),
             .. Removal.When(Moved, wasInForce: false, HasMoved(change)),
@@ -72,7 +72,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             DayCancelled => state.CancelDayAgain(DayOf(removal), context.Now),
             NetworkRemoved when Networks(facts).Contains(removal.Subject) =>
                 Write(facts with { Profile = facts.Profile with { Network = null } }),
-            RemovedByNetwork => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
+            RemovedNetworks.Step => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
             _ => ContactRemovals.Repeat(state, removal, context),

@@ -13,9 +13,6 @@ internal static class ActivityRows
     /// <summary>The kind of the labels that name <see cref="Activity.Unaware"/>.</summary>
     public const string UnawareLabel = "unaware";
 
-    /// <summary>The owner has not read why its network was removed.</summary>
-    public const string RemovalLabel = "removal";
-
     /// <summary>The kind of the label that names the centre in whose house it is.</summary>
     public const string HouseLabel = "house";
 
@@ -112,7 +109,6 @@ internal static class ActivityRows
             .. labels.Concat(of.Parties.Select(it => (Kind: "party", it.Value))).Select(it => ($"any.{it.Kind}", it.Value, dated)),
             .. of.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. of.IsListed ? of.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated)) : [],
-            .. of.HasUnreadRemoval ? new[] { (RemovalLabel, of.Owner.Value, dated) } : [],
             .. of.Unaware.Intersect(of.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }

@@ -10,15 +10,11 @@ internal sealed partial class OfferingGrain
 {
     public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
     {
-        if (await GrainFactory.CheckRemoval(command.By, removal, cancellation) is { } refusal)
-        {
-            return refusal;
-        }
+        return await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
 
-        var reason = WrittenText.Salted(removal.Reason!.Trim());
-        var extras = AppendExtras.Silent with { Texts = [reason] };
-        var outcome = await Record(command, it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()), extras, cancellation);
-        return outcome.Select(_ => removal);
+        Task<Outcome<Versioned<Offering>>> Remove(StoredText reason) => Record(
+            command, it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()),
+            AppendExtras.Silent with { Texts = [reason] }, cancellation);
     }
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)

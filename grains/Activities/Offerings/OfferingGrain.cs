@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -162,17 +163,11 @@ internal sealed partial class OfferingGrain(
             return wrong;
         }
 
-        // No network sees what has ended, and its texts can be corrected after the centre has left.
-        if (facts.MembersOf is { } networks && Journal.Durable.State.State != OfferingState.Ended
-            && (await GrainFactory.NetworkQueries.Standings(networks, owner, cancellation)).Any(it => !it.IsMember || it.IsClosed))
-        {
-            return OfferingRefusals.NotAMember;
-        }
-
         var stored = await Seen(command.By, cancellation);
         var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
-        var added = shownIn.RemoveRange(stored?.ShownIn ?? []);
-        if (!added.IsEmpty && added.Except(await GrainFactory.NetworkQueries.OpenTo(owner, cancellation)).Any())
+        var added = shownIn.RemoveRange(stored?.ShownIn ?? [])
+            .AddRange((facts.MembersOf ?? []).Except(stored?.MembersOf ?? []));
+        if (!await GrainFactory.MayName(command.By, owner, added, cancellation))
         {
             return OfferingRefusals.NotAMember;
         }

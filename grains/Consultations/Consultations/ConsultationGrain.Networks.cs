@@ -2,7 +2,6 @@ using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
@@ -10,16 +9,13 @@ internal sealed partial class ConsultationGrain
 {
     public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
     {
-        if (await GrainFactory.CheckRemoval(command.By, removal, cancellation) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var reason = WrittenText.Salted(removal.Reason!.Trim());
-        var extras = AppendExtras.Silent with { Texts = [reason] };
-        var outcome = await Record(command, it => it.RemoveNetwork(removal.Network, reason.Hash), extras, cancellation);
+        var outcome = await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
         await outbox.DispatchSoon(Id, Journal, cancellation);
-        return outcome.Select(_ => removal);
+        return outcome;
+
+        Task<Outcome<Versioned<Consultation>>> Remove(StoredText reason) => Record(
+            command, it => it.RemoveNetwork(removal.Network, reason.Hash),
+            AppendExtras.Silent with { Texts = [reason] }, cancellation);
     }
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)

@@ -309,14 +309,8 @@ internal sealed partial class ConsultationGrain(
             return null;
         }
 
-        if (!NetworkId.TryFrom(named.Value, out _))
-        {
-            return ConsultationRefusals.NotYourNetwork;
-        }
-
-        var isAllowed = by.Organisation is { } own
-            ? await GrainFactory.NetworkQueries.Standings([named], own, cancellation) is [{ IsMember: true, IsClosed: false }]
-            : (await GrainFactory.NetworkQueries.Missing([named], cancellation)).IsEmpty;
+        var poster = by.Organisation ?? Journal.Durable.State.Owner;
+        var isAllowed = await GrainFactory.MayName(by, poster, [named], cancellation);
         return isAllowed ? null : ConsultationRefusals.NotYourNetwork;
     }
 

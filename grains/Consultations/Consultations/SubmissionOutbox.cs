@@ -33,8 +33,9 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
 
         var isSame = (before.Profile.Title, before.Profile.Network) == (after.Profile.Title, after.Profile.Network)
             && before.RemovedFrom.Length == after.RemovedFrom.Length;
-        AnnounceSubmission message = new(Dropped: LabelsOf(before).Except(LabelsOf(after)));
-        return isSame ? null : JournalJson.Write(message);
+        var erases = after.IsTitleErased && !before.IsTitleErased;
+        AnnounceSubmission message = new(Dropped: LabelsOf(before).Except(LabelsOf(after)), ErasesEarlier: erases);
+        return isSame && !erases ? null : JournalJson.Write(message);
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>

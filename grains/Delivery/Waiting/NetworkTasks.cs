@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
@@ -19,9 +18,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     public async Task<IEnumerable<WaitingTask>> Of(Caller staff, OrganisationId organisation, CancellationToken cancellation) =>
     [
         .. await Memberships(organisation, cancellation),
-        .. await RemovedUpdates(staff, organisation, cancellation),
-        .. await RemovedActivities(organisation, cancellation),
-        .. await RemovedOfferingsAndTexts(staff, organisation, cancellation),
+        .. await Removals(staff, organisation, cancellation),
     ];
 
     private async Task<IEnumerable<WaitingTask>> Memberships(OrganisationId organisation, CancellationToken cancellation)
@@ -55,31 +52,17 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
             : task;
     }
 
-    private async Task<IEnumerable<WaitingTask>> RemovedUpdates(Caller staff, OrganisationId owner, CancellationToken cancellation)
-    {
-        var ids = await readModel.Query(
-            $"""
-            SELECT update_id FROM update_label WHERE kind = {UpdateLabels.UnreadRemoval} AND value = {owner.Value}
-            ORDER BY dated DESC LIMIT {MostRemovals}
-            """,
-            row => new UpdateId(row.Text("update_id")),
-            cancellation);
-        var updates = await Task.WhenAll(ids.Select(it => grains.Update(it).Get(staff, cancellation)));
-        return from update in updates.Select(it => it.Value).OfType<UpdateView>()
-               from text in update.Content.Texts.Take(1)
-               select new WaitingTask(WaitingTypes.NetworkRemoved, text.Title, Update: update.Id);
-    }
-
-    private async Task<IEnumerable<WaitingTask>> RemovedOfferingsAndTexts(
+    private async Task<IEnumerable<WaitingTask>> Removals(
         Caller staff, OrganisationId owner, CancellationToken cancellation)
     {
         var unread = await readModel.Query(
             $"""
             SELECT r.item AS item, r.network AS network, c.body AS reason
-            FROM network_removal r JOIN content c ON c.stream = r.stream AND c.hash = r.reason_hash
-            WHERE r.owner = {owner.Value} ORDER BY r.item, r.network LIMIT {MostRemovals}
+            FROM network_removal r LEFT JOIN content c ON c.stream = r.stream AND c.hash = r.reason_hash
+            WHERE r.owner = {owner.Value} AND (c.hash IS NOT NULL OR r.reason_hash = '')
+            ORDER BY r.item, r.network LIMIT {MostRemovals}
             """,
-            row => (Item: row.Text("item"), Removal: new NetworkRemoval(new(row.Text("network")), row.Text("reason"))),
+            row => (Item: row.Text("item"), Removal: new NetworkRemoval(new(row.Text("network")), row.TextOrNull("reason"))),
             cancellation);
 
         // A task is named by its item, so a second network's reason waits until the first is read.
@@ -89,6 +72,24 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     private async Task<WaitingTask> TaskOf(Caller staff, string item, NetworkRemoval removal, CancellationToken cancellation)
     {
         WaitingTask task = new(WaitingTypes.NetworkRemoved, Title: "") { Removal = removal };
+        if (UpdateId.TryFrom(item, out var update))
+        {
+            var content = (await grains.Update(update).Get(staff, cancellation)).Value?.Content;
+            return task with { Update = update, Title = content?.Texts.FirstOrDefault()?.Title ?? "" };
+        }
+
+        if (ActivityId.TryFrom(item, out var activity))
+        {
+            var view = (await grains.Activity(activity).Get(staff, cancellation)).Value;
+            return task with
+            {
+                Activity = activity,
+                Title = view?.Profile.Title ?? "",
+                Version = view?.Revision,
+                Removal = view?.Removals.FirstOrDefault(it => it.Network == removal.Network) ?? removal,
+            };
+        }
+
         if (OfferingId.TryFrom(item, out var offering))
         {
             var facts = (await grains.Offering(offering).Get(staff, cancellation)).Value?.Facts;
@@ -99,16 +100,4 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         var profile = (await grains.Consultation(consultation).Get(staff, cancellation)).Value?.Profile;
         return task with { Consultation = consultation, Title = profile?.Title ?? "", TextKind = profile?.Kind ?? default };
     }
-
-    private Task<ImmutableArray<WaitingTask>> RemovedActivities(OrganisationId owner, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT a.id AS id, a.facts AS facts, a.revision AS revision FROM activity_label l JOIN activity_row a ON a.id = l.activity
-        WHERE l.kind = {ActivityRows.RemovalLabel} AND l.value = {owner.Value} ORDER BY l.dated DESC LIMIT {MostRemovals}
-        """,
-        row => new WaitingTask(
-            WaitingTypes.NetworkRemoved,
-            JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile.Title,
-            Activity: new ActivityId(row.Text("id")),
-            Version: row.Long("revision")),
-        cancellation);
 }

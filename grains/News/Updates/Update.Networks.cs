@@ -48,6 +48,22 @@ internal sealed partial record Update
         return events;
     }
 
+    public Decision<UpdateEvent> AcknowledgeRemoval(UpdateViewer who, ImmutableArray<string> reasons, DateTimeOffset now) =>
+        ForOwner(who) switch
+        {
+            { } refusal => refusal,
+            _ when !Comments.Any(it => reasons.Contains(it.Hash)) => Decision.AlreadySo,
+            _ => TextsRedacted.Comments(reasons, now),
+        };
+
+    /// <summary>Its removals, with the reasons that the owner has yet to read.</summary>
+    public ImmutableArray<RemovedNetwork> RemovalTasks() =>
+    [
+        .. from network in RemovedFrom
+           let reason = Comments.FirstOrDefault(it => it.Removed == network)
+           select new RemovedNetwork(network, HasUnreadRemoval && !Readable.IsEmpty ? reason?.Hash : null),
+    ];
+
     private static IEnumerable<UpdateEvent> Invitations(ImmutableArray<OrganisationId> centres, ImmutableArray<OrganisationId> members)
     {
         if (!centres.IsEmpty)

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Audit;
@@ -24,7 +25,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     public ImmutableArray<string> Tables { get; } = [
         ExternalUpdateQueries.Table,
         "update_row", "update_variant", "update_label", "change", "member_change", PictureUses.Table, FileUses.Table, Deadlines.Table, SearchDocument.Table,
-        GalleryRows.Table];
+        GalleryRows.Table, RemovedNetworks.Table];
 
     public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
 
@@ -95,6 +96,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         .. ExternalUpdateQueries.Rows(happened),
         .. Change(happened),
         .. UpdateMedia.PictureRows(happened),
+        .. happened.After.RemovalTasks().Rows(
+            $"update/u:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
         .. GalleryRows.Of(happened),
         .. UpdateMedia.FileRows(happened),
         .. SearchDocument.Rows($"update/u:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),

@@ -37,7 +37,11 @@ internal sealed partial class UpdateGrain
         Command command, OrganisationId owner, PartSource source, PartText text, CancellationToken cancellation)
     {
         ForgetIfUnknown();
-        if (await CannotDraft(command.By, owner, text, cancellation) is { } refusal)
+        var activity = (await GrainFactory.Activity(source.Activity).Get(command.By, cancellation)).Value;
+        var open = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
+        UpdateContent content = new(
+            Texts: [], Topics: [], Tags: [], Networks: [.. open.Where(it => it == activity?.Profile.Network)]);
+        if (await CannotDraft(command.By, owner, content with { Texts = [new("nb", text.Title, text.Text)] }, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -52,7 +56,7 @@ internal sealed partial class UpdateGrain
         // Not the caller's token: a browser that leaves must not stop the command halfway.
         source = source with { Version = saved.Value.Part.Version };
         var whole = await MinutesWithGroupWork.Read(GrainFactory.Proceedings(source.Activity), command.By, source, CancellationToken.None);
-        UpdateDraft draft = new(owner, new(whole is null ? [] : [whole], [], [], []), Invite: [], Source: source);
+        UpdateDraft draft = new(owner, content with { Texts = whole is null ? [] : [whole] }, Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 
@@ -85,11 +89,11 @@ internal sealed partial class UpdateGrain
     }
 
     /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
-    private async Task<Refusal?> CannotDraft(Caller by, OrganisationId owner, PartText text, CancellationToken cancellation)
+    private async Task<Refusal?> CannotDraft(Caller by, OrganisationId owner, UpdateContent content, CancellationToken cancellation)
     {
-        UpdateDraft draft = new(owner, new([new("nb", text.Title, text.Text)], [], [], []), Invite: []);
+        UpdateDraft draft = new(owner, content, Invite: []);
         var (said, _) = UpdateTexts.Of(draft.Content);
-        var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
+        var facts = await lookup.Facts(owner, [owner], content.Networks, cancellation);
         var closed = await GrainFactory.ClosedAmong([owner], by, cancellation);
         return Update.None.Draft(by, draft, said, facts, Clock.Now()).UnlessClosed(closed, Update.None.Joining).Refusal;
     }
@@ -104,7 +108,7 @@ internal sealed partial class UpdateGrain
         }
 
         var (own, original) = (draft.Content, found.Value.Content);
-        var facts = await lookup.Facts(draft.Owner, centres: [], original.Networks, cancellation);
+        var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
         var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;
         var files = await lookup.Files(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
@@ -113,7 +117,7 @@ internal sealed partial class UpdateGrain
             Texts = own.Texts.IsEmpty ? original.Texts : own.Texts,
             Topics = own.Topics.IsEmpty ? original.Topics : own.Topics,
             Tags = own.Tags.IsEmpty ? original.Tags : own.Tags,
-            Networks = own.Networks.IsEmpty ? [.. original.Networks.Except([.. facts.Closed, .. facts.Foreign])] : own.Networks,
+            Networks = own.Networks.IsEmpty ? [.. original.Networks.Intersect(open)] : own.Networks,
             Audience = own.Audience == Audience.Public ? original.Audience : own.Audience,
             Byline = own.Byline ?? original.Byline,
             Media = own.Media.IsEmpty ? original.Media : own.Media,

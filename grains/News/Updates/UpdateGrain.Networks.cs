@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -13,17 +14,31 @@ internal sealed partial class UpdateGrain
 
     public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
     {
-        var isAnnouncement = command.By == Caller.System && removal.Reason is null;
-        var refusal = isAnnouncement ? null : await GrainFactory.CheckRemoval(command.By, removal, cancellation);
-        var reason = removal.Reason is null ? null : WrittenText.Salted(removal.Reason.Trim());
-        var withdrawal = WrittenText.Of("", WithoutNetwork);
+        return await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
 
-        var extras = AppendExtras.Silent with { Texts = reason is null ? [withdrawal] : [withdrawal, reason] };
+        Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
+        {
+            var withdrawal = WrittenText.Of("", WithoutNetwork);
+            return Record(
+                command,
+                it => it.RemoveNetwork(new(removal.Network, reason.Hash), new(withdrawal.Hash, Clock.Now())),
+                AppendExtras.Silent with { Texts = [withdrawal, reason] },
+                cancellation);
+        }
+    }
+
+    public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
+    {
+        var reasons = Journal.Durable.State.Comments.Where(it => it.Removed == network);
+        ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
         var outcome = await Record(
-            command,
-            it => refusal ?? it.RemoveNetwork(new(removal.Network, reason?.Hash), new(withdrawal.Hash, Clock.Now())),
-            extras,
-            cancellation);
-        return outcome.Select(_ => removal);
+            command, (it, who) => it.AcknowledgeRemoval(who, hashes, Clock.Now()),
+            ErasedTexts.Of(Journal.Stream, hashes), cancellation);
+        if (outcome.Succeeded)
+        {
+            history.Forget(hashes);
+        }
+
+        return outcome.Refusal;
     }
 }

@@ -13,9 +13,6 @@ internal static class UpdateLabels
     /// <summary>The kind of label of what at least two centres publish.</summary>
     public const string Joint = "joint";
 
-    /// <summary>The owner has not read why a network was removed.</summary>
-    public const string UnreadRemoval = "removal";
-
     /// <summary>The prefix for the kind of a label that a published update has lost. It says which selections the update has left.</summary>
     public const string Former = "former.";
 
@@ -72,7 +69,6 @@ internal static class UpdateLabels
         .. of.Centres.Select(it => (Criterion.Centre, it.Value)),
         .. of.Members.Select(it => (Criterion.Member, it.Value)),
         .. of.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
-        .. of.HasUnreadRemoval && !of.Readable.IsEmpty ? new[] { (UnreadRemoval, of.Owner.Value) } : [],
         ("party", of.Owner.Value),
         .. of.Others.Select(it => ("party", it.Id.Value)),
         .. of.State is UpdateState.Inviting or UpdateState.Published

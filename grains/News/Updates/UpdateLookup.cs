@@ -18,12 +18,13 @@ internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
         var standings = networks.IsEmpty ? [] : await grains.NetworkQueries.Standings([.. networks.Distinct()], owner, cancellation);
         var mayBeMember = owner != default && (notCentres.Contains(owner) || !networks.IsEmpty);
         var members = mayBeMember ? await grains.MembersAmong([owner], cancellation) : [];
+        var byPosting = standings.ToLookup(it => PostingRule.Of(it, isCentre: members.IsEmpty, isNews: true), it => it.Id);
         return new(notCentres.RemoveRange(members), [.. standings.Where(it => !it.Exists).Select(it => it.Id)])
         {
             IsOfMember = !members.IsEmpty,
-            IsForCentresOnly = standings.Any(it => !it.MembersPublish),
-            Closed = [.. standings.Where(it => it.IsClosed).Select(it => it.Id)],
-            Foreign = [.. standings.Where(it => !it.IsMember).Select(it => it.Id)],
+            IsForCentresOnly = byPosting.Contains(Posting.CentresOnly),
+            Closed = [.. byPosting[Posting.Closed]],
+            Foreign = [.. byPosting[Posting.NotAMember]],
         };
     }
 

@@ -18,7 +18,6 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string ConsentEnded = "consent-ended";
     private const string InvitationEnded = "invitation-ended";
     private const string NetworkRemoved = "network-removed";
-    private const string RemovedByNetwork = "removed-by-network";
     private const string MirroringEnded = "mirroring-ended";
     private const string Delayed = "delayed";
     private const string MembersOnly = "members-only";
@@ -37,7 +36,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         var (before, after) = (change.Before, change.After);
         return
         [
-            .. Removal.Lost(RemovedByNetwork, after.RemovedFrom, before.RemovedFrom),
+            .. Removal.Lost(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),
             .. Removal.When(Withdrawn, before.IsWithdrawnForGood, after.IsWithdrawnForGood),
             .. Removal.When(WithdrawnAtSource, before.IsWithdrawnAtSource, after.IsWithdrawnAtSource),
             .. Removal.When(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
@@ -66,7 +65,7 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
         InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(new(removal.Subject)),
         ConsentEnded => EndConsent(state, new(removal.Subject)),
-        RemovedByNetwork => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
+        RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
         NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
         _ => Decision.AlreadySo,
     };

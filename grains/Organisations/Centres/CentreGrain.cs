@@ -3,6 +3,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
@@ -16,7 +17,7 @@ namespace NetworkBackend.Centres;
 
 /// <summary>Beside the updates, because each of them asks whether its centre is closed.</summary>
 [GrainType("centre"), OnOldestSilo]
-internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreOutbox outbox, TimeProvider clock)
+internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, NetworkNames names, CentreOutbox outbox, TimeProvider clock)
     : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
     private const int MostSources = 1000;
@@ -101,12 +102,21 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, CentreO
 
         var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
-        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(foreignLogo), clock.Now());
+        var refusal = foreignLogo ?? await CheckName(command.By, profile.Name, cancellation);
+        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(refusal), clock.Now());
         var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
         await alt.Announce(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome.Select(View);
+    }
+
+    /// <summary>A centre may take the name of another centre, as after a merger.</summary>
+    private async Task<Refusal?> CheckName(Caller by, string name, CancellationToken cancellation)
+    {
+        var isRenamed = !by.IsOperator && Journal.Durable.State.Profile is { } stored
+            && NetworkNames.KeyOf(stored.Name) != NetworkNames.KeyOf(name);
+        return isRenamed && await names.IsOfMemberOrNetwork(name, cancellation) ? MemberRefusals.NameTaken : null;
     }
 
     private Task<Outcome<Versioned<Centre>>> EraseEarlier(

@@ -117,6 +117,10 @@ internal static class NetworkRefusals
         RefusalKind.Forbidden, "network.centres_only",
         "Only centres can own new items in this network. Ask its coordinator to switch `membersPublish` on.");
 
+    public static Refusal NotOpenToOwner { get; } = new(
+        RefusalKind.Forbidden, "network.not_a_member",
+        "The owner is not a member of this network, or its last day has passed. Leave `network` out, or join it.");
+
     public static Refusal Removed { get; } = new(
         RefusalKind.Conflict, "network.removed",
         "A coordinator has removed the network from this item for good. Leave the network out.");
@@ -170,9 +174,11 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
     public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> it) =>
     [
         Statement.Of($"""
-            INSERT INTO network_row (id, version, profile, name_key)
-            VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(it.After.Profile!.Name)})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key
+            INSERT INTO network_row (id, version, profile, name_key, kind)
+            VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(it.After.Profile!.Name)},
+              {it.After.Profile!.Kind.Word()})
+            ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key,
+              kind = excluded.kind
             """),
         .. it.Change is NetworkRedacted ? ImmutableArray<Statement>.Empty
             : [PublicChanges.Of(it.Change is NetworkCreated ? "network.created" : "network.changed", Name, it.Id, it.Version, it.At)],

@@ -1,15 +1,16 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Networks;
 
 /// <summary>What callers may do for a network.</summary>
 internal static class NetworkAuthority
 {
-    private const int MostNetworks = 200;
-
     /// <summary>True if the caller may act for the network: a leader of one of its coordinators, or an operator.</summary>
     public static async Task<bool> MayActFor(this IGrainFactory grains, Caller by, NetworkId network, CancellationToken cancellation) =>
         by.IsOperator || (by is { Organisation: { } organisation, Role: Role.Leader }
@@ -29,17 +30,48 @@ internal static class NetworkAuthority
 
     /// <summary>The open national networks. Usually there is one.</summary>
     public static async Task<ImmutableArray<NetworkView>> National(this IGrainFactory grains, CancellationToken cancellation) =>
-        [.. (await grains.NetworkQueries.List(null, MostNetworks, cancellation)).Where(it => it is { Profile.Kind: NetworkKind.National, IsClosed: false })];
+        [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
 
-    /// <summary>Refuses a removal without a reason, or by somebody who does not act for the network.</summary>
-    public static async Task<Refusal?> CheckRemoval(
-        this IGrainFactory grains, Caller by, NetworkRemoval removal, CancellationToken cancellation)
+    /// <summary>True if an item other than news may newly name these networks. Operators may name any that exists.</summary>
+    public static async Task<bool> MayName(
+        this IGrainFactory grains, Caller by, OrganisationId poster, ImmutableArray<NetworkId> added,
+        CancellationToken cancellation)
+    {
+        if (added.IsEmpty)
+        {
+            return true;
+        }
+
+        if (by.IsOperator)
+        {
+            return added.All(it => NetworkId.TryFrom(it.Value, out _))
+                && (await grains.NetworkQueries.Missing(added, cancellation)).IsEmpty;
+        }
+
+        return !added.Except(await grains.NetworkQueries.OpenTo(poster, cancellation)).Any();
+    }
+
+    /// <summary>Lets an item record a removal, if it has a reason and comes from somebody who acts for the network.</summary>
+    public static async Task<Outcome<NetworkRemoval>> RemoveFromNetwork<TState>(
+        this IGrainFactory grains, Caller by, NetworkRemoval removal, Func<StoredText, Task<Outcome<TState>>> record,
+        CancellationToken cancellation)
     {
         if (!await grains.MayActFor(by, removal.Network, cancellation))
         {
             return MembershipRefusals.NotForTheNetwork;
         }
 
-        return string.IsNullOrWhiteSpace(removal.Reason) ? NetworkRefusals.NoReason : NetworkRemovalFields.All.Check(removal);
+        if (string.IsNullOrWhiteSpace(removal.Reason))
+        {
+            return NetworkRefusals.NoReason;
+        }
+
+        if (NetworkRemovalFields.All.Check(removal) is { } tooLong)
+        {
+            return tooLong;
+        }
+
+        var outcome = await record(WrittenText.Salted(removal.Reason.Trim()));
+        return outcome.Select(_ => removal);
     }
 }

@@ -42,5 +42,15 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
         return keys.Contains(KeyOf(name));
     }
 
+    public async Task<bool> IsOfMemberOrNetwork(string name, CancellationToken cancellation)
+    {
+        var key = KeyOf(name);
+        var holders = await readModel.Query(
+            $"SELECT id FROM network_row WHERE name_key = {key} UNION ALL SELECT id FROM member_row WHERE name_key = {key}",
+            row => row.Text("id"),
+            cancellation);
+        return !holders.IsEmpty;
+    }
+
     private sealed record NamedProfile(string Name);
 }

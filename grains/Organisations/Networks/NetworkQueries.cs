@@ -20,6 +20,11 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
         cancellation);
 
+    public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) => readModel.Query(
+        $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.Word()} ORDER BY id",
+        row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
+        cancellation);
+
     public Task<ImmutableArray<MembershipView>> Members(NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation)
     {
         Conditions where = new(("state =", filter.State?.Word()), ("role =", filter.Role), ("member >", after));
@@ -80,8 +85,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         [
             .. from id in ids
                let network = known.GetValueOrDefault(id)
-               select new NetworkStanding(
-                   id, network is not null, network?.IsClosed is true, joined.Contains(id.Value), network?.Profile.MembersPublish is true),
+               let role = joined.FirstOrDefault(it => it.Network == id.Value).Role
+               select StandingOf(id, network, role),
         ];
     }
 
@@ -103,27 +108,52 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             row => JournalJson.Read<Membership>(row.Text("membership")).View(new(row.Text("network")), organisation, row.Long("version")),
             cancellation);
 
-    public async Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation)
+    public Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation) =>
+        Allowed(organisation, isNews: false, cancellation);
+
+    public Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation) =>
+        Allowed(organisation, isNews: true, cancellation);
+
+    private static NetworkStanding StandingOf(NetworkId id, NetworkView? network, string? role) => new(
+        id,
+        Exists: network is not null,
+        IsClosed: network?.IsClosed is true,
+        IsMember: role is not null,
+        MembersPublish: network?.Profile.MembersPublish is true)
+    {
+        Coordinates = role == MembershipView.Coordinator,
+    };
+
+    private async Task<ImmutableArray<NetworkId>> Allowed(
+        OrganisationId organisation, bool isNews, CancellationToken cancellation)
     {
         var joined = await readModel.Query(
             $"""
-            SELECT n.id AS id, n.version AS version, n.profile AS profile
+            SELECT n.id AS id, n.version AS version, n.profile AS profile, m.role AS role
             FROM membership_row m JOIN network_row n ON n.id = m.network
             WHERE m.member = {organisation.Value} AND m.state = 'active' ORDER BY n.id
             """,
-            row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
+            Standing,
             cancellation);
         var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
-        return [.. joined.Where(it => !it.IsClosed && (isCentre || it.Profile.MembersPublish is true)).Select(it => it.Id)];
+        return [.. joined.Where(it => PostingRule.Of(it, isCentre, isNews) == Posting.Allowed).Select(it => it.Id)];
+
+        NetworkStanding Standing(IRow row)
+        {
+            NetworkId id = new(row.Text("id"));
+            var profile = JournalJson.Read<NetworkProfile>(row.Text("profile"));
+            return StandingOf(id, View(id, row.Long("version"), profile, clock), row.Text("role"));
+        }
     }
 
     /// <summary>
     /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its other memberships cost nothing.
     /// </summary>
-    private Task<ImmutableArray<string>> Joined(ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation) => readModel.Query(
-        Statements.In("SELECT network FROM membership_row WHERE member = @p0 AND state = 'active' AND network IN", ids.Select(it => it.Value),
+    private Task<ImmutableArray<(string Network, string Role)>> Joined(
+        ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation) => readModel.Query(
+        Statements.In("SELECT network, role FROM membership_row WHERE member = @p0 AND state = 'active' AND network IN", ids.Select(it => it.Value),
             organisation.Value),
-        row => row.Text("network"),
+        row => (row.Text("network"), row.Text("role")),
         cancellation);
 
     private async Task<ImmutableArray<MembershipView>> Memberships(

@@ -6,12 +6,12 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Networks;
 
-/// <summary>A network that an offering or a joint text can never name again.</summary>
+/// <summary>A network that an item can never name again.</summary>
 /// <param name="Network">The network.</param>
 /// <param name="ReasonHash">The hash of the coordinator's reason; null once the owner has read it.</param>
 internal sealed record RemovedNetwork(NetworkId Network, string? ReasonHash);
 
-/// <summary>What offerings and joint texts have in common when a coordinator removes them.</summary>
+/// <summary>What all kinds of item have in common when a coordinator removes them.</summary>
 internal static class RemovedNetworks
 {
     public const string Table = "network_removal";

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Networks;
 using NetworkBackend.Tests.Sources.Fetching;
 
 namespace NetworkBackend.Tests.Desk;
@@ -97,5 +98,27 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         // Programs look for it before they register one.
         Assert.Equal(other, Assert.Single((await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items).GetProperty("owner").GetString());
         Assert.Empty((await gateway.Public.Get($"/v1/consultations?url={Uri.EscapeDataString(gateway.Government.At("/annet").AbsoluteUri)}")).Items);
+
+        await FollowsACancellation(person, centre);
+    }
+
+    private async Task FollowsACancellation(Visitor lead, string centre)
+    {
+        gateway.Government.Answers("/eksport/horinger", "200 OK\nContent-Type: application/json", """
+            { "horinger_liste": [{ "id": 1, "horing_status": "Avlyst", "komite": { "navn": "Helse- og omsorgskomiteen" },
+              "horing_sak_info_liste": [{ "sak_korttittel": "Statsbudsjettet 2099" }] }] }
+            """u8.ToArray());
+
+        // A new activation reads the lists at once.
+        var watch = gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch;
+        await watch.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
+        await watch.Start(CancellationToken.None);
+
+        await lead.Open($"/desk/{centre}");
+        var task = Assert.Single(
+            lead.Page.QuerySelectorAll("main li"), it => it.TextContent.Contains("Statsbudsjettet", StringComparison.Ordinal));
+        Assert.Contains("Høringen er avlyst", task.TextContent, StringComparison.Ordinal);
+        await SmallNetwork.Expect(gateway, "STATUS:CANCELLED", isListed: true, "/calendars/consultations.ics");
+        await SmallNetwork.Expect(gateway, "er avlyst", isListed: true, "/feeds/consultations.rss", "/horingssvar");
     }
 }

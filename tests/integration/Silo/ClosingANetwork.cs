@@ -42,7 +42,7 @@ public sealed class ClosingANetwork
         clock.Now = last.AddSeconds(1);
         Assert.Equal(clock.Now, (await silo.Grains.Network(network).Get(none)).Value!.ClosedAt);
         Assert.All(await Everything(silo, "after"),
-            it => Assert.Equal((it.What, it.What == "profile" ? "network.not_operator" : "network.closed"), (it.What, it.Code)));
+            it => Assert.Equal((it.What, RefusalAfterLastDay(it.What)), (it.What, it.Code)));
 
         // What came out before can still be put right, and taken back: it is its owner's.
         var update = silo.Grains.Update(new("upd-00000000before"));
@@ -54,6 +54,13 @@ public sealed class ClosingANetwork
         Done(await silo.Grains.Network(network).Put(By(Caller.System), profile with { To = profile.To!.Value.AddDays(1) }, none));
         Assert.All((await Everything(silo, "later")).Where(it => it.What != "profile"), it => Assert.Equal((it.What, null), (it.What, it.Code)));
     }
+
+    private static string? RefusalAfterLastDay(string step) => step switch
+    {
+        "write" or "publish" or "join with an update" => null, // the coordinator's news
+        "profile" => "network.not_operator",
+        _ => "network.closed",
+    };
 
     /// <summary>Everything that changes a network's things, by those who may while it is open.</summary>
     private static async Task<(string What, string? Code)[]> Everything(SiloHost silo, string round)

@@ -159,9 +159,9 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Follow("Skriv en sak");
         await Write("Felles hilsen");
         var national = page.Locator($"[name=nettverk][value={Id(National)}]");
-        await Tick("spor", OtherCentre, Peers);
+        await Tick("spor", Peers);
         Assert.False(await national.IsCheckedAsync());
-        await page.UncheckAsync($"[name=spor][value={Id(Peers)}]");
+        await Tick("spor", OtherCentre);
         Assert.True(await national.IsVisibleAsync());
         await Press("Publiser");
         await Arrives("Felles hilsen", National);

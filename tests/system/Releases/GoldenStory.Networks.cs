@@ -36,7 +36,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{Path}/activities/{activity}/remove", new { reason = "Feil nettverk" });
         using var staff = await AtTheDesk("Liv Nordmann", "editor");
         await staff.Open("/desk/kbt");
-        await staff.Press(staff.Page.QuerySelector($"[action*='{activity}'] [value=lest]")!.TextContent);
+        await staff.Press("Greit, slett begrunnelsen");
 
         var offering = await Id(HttpMethod.Post, "/v1/offerings", new
         {

@@ -19,5 +19,21 @@ internal sealed partial class GoldenStory
         await leader.Open($"/desk/kbt/svar/{there.Split('/')[^1]}");
         await leader.Press("Det er greit");
         await leader.Press("Vi trekker oss");
+        await ChangedHeadline();
+    }
+
+    private async Task ChangedHeadline()
+    {
+        var opEd = new { kind = "op-ed", owner = "kbt", title = "Flere sentre", issuer = "Avisa", deadline = Later };
+        var there = await Send("/v1/consultations", opEd);
+        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
+        var sections = new[] { new { title = "Kronikken", text = "Vi trenger flere." } };
+        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum, sections });
+        await Send(HttpMethod.Post, $"{there}/response/freeze");
+        await Send(HttpMethod.Post, $"{there}/response/signing");
+        await Send(HttpMethod.Put, $"{there}/response/verdicts/varres", new { verdict = "abstain" });
+        await Send(HttpMethod.Post, $"{there}/response/reopen", new { reason = "Ny overskrift" });
+        await Send(HttpMethod.Patch, there, new { title = "Et senter i hver by" });
     }
 }

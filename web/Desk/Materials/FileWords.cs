@@ -43,9 +43,9 @@ internal static class FileWords
             "Er dette noko folk kan bruke lenge?",
             "Will people use this for a long time?"];
         public string MaterialMeans => words[
-            "Da står det også under Ressurser, hvor gammelt det enn er.",
-            "Då står det òg under Ressursar, kor gammalt det enn er.",
-            "Then it is also under Materials, however old it is."];
+            "Da står det også under Ressurser, hvor gammelt det enn er, så lenge et senter står bak.",
+            "Då står det òg under Ressursar, kor gammalt det enn er, så lenge eit senter står bak.",
+            "Then it is also under Materials, however old it is, as long as a centre stands behind it."];
         public string JustNews => words["Nei, det er en nyhet", "Nei, det er ei nyheit", "No, it is news"];
         public string WhomItIsFor => words[
             "Hvem er det for? Uten kryss er det for alle.",

@@ -28,10 +28,14 @@ public sealed record NetworkChoice(
     /// <param name="stored">The item's networks; null for a new item.</param>
     /// <param name="cancellation">Stops waiting.</param>
     internal static async Task<NetworkChoice> Load(
-        DeskRequest request, OrganisationId owner, IEnumerable<NetworkId>? stored, CancellationToken cancellation)
+        DeskRequest request, OrganisationId owner, IEnumerable<NetworkId>? stored, CancellationToken cancellation) =>
+        await Among(request, await request.At.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
+
+    /// <summary>The same, given the networks in which the owner may post.</summary>
+    internal static async Task<NetworkChoice> Among(
+        DeskRequest request, ImmutableArray<NetworkId> open, IEnumerable<NetworkId>? stored, CancellationToken cancellation)
     {
         var at = request.At;
-        var open = await at.Grains.NetworkQueries.OpenTo(owner, cancellation);
         var choice = None with { Options = [.. open.Union(stored ?? []).Select(it => (it.Value, at.Site.NameOf(it)))] };
         if (stored is not null)
         {
@@ -60,9 +64,12 @@ public sealed record NetworkChoice(
     /// <summary>The query that hands the network of a request on to the next page; empty for none.</summary>
     internal static string QueryOf(DeskRequest request) => NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
 
-    /// <summary>The national network, if a form without a script asks for it and all who are invited belong to it.</summary>
-    internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited) =>
-        request.Has(IfJoint) && !invited.IsEmpty && invited.All(InNational.Contains) ? National : null;
+    /// <summary>The national network, if a form without a script asks for it and all invited centres belong to it.</summary>
+    internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited)
+    {
+        var centres = invited.Intersect(request.At.Site.Centres.Select(it => it.Id)).ToList();
+        return request.Has(IfJoint) && centres.Count > 0 && centres.TrueForAll(InNational.Contains) ? National : null;
+    }
 
     /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
     internal Field OneOf(DeskContext at, NetworkId? stored) =>

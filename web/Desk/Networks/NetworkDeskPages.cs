@@ -19,7 +19,7 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <summary>The model of a network's page at the desk.</summary>
 /// <param name="Network">The network.</param>
 /// <param name="Memberships">Its memberships in every state.</param>
-/// <param name="MayPost">True if the organisation may begin an item in it.</param>
+/// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news.</param>
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
 /// <param name="Older">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
@@ -90,7 +90,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
         var memberships = await AllPages.Read<MembershipView>(
             (last, limit) => grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation));
-        var open = await grains.NetworkQueries.OpenTo(request.Organisation, cancellation);
+        var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
         var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update) ? new UpdateCursor(dated, update) : null;
         var found = await grains.UpdateQueries.List(request.By, UpdateFilter.Published with { Network = id }, before, PageSize + 1, cancellation);

@@ -111,9 +111,9 @@ internal static class NetworkDeskWords
             "For å leggje ut noko sjølve må de vere med i eit nettverk som opnar for det. Spør koordinatoren.",
             "To post under your own name, you must be in a network that allows it. Ask its coordinator."];
         public string AlsoNational(string name) => words[
-            $"Vis hos {name} hvis dere spør andre, og alle er med der",
-            $"Vis hos {name} om de spør andre, og alle er med der",
-            $"Show in {name} if you ask others, and all belong to it"];
+            $"Vis hos {name} hvis dere spør andre sentre, og alle sentrene er med der",
+            $"Vis hos {name} om de spør andre senter, og alle sentera er med der",
+            $"Show in {name} if you ask other centres, and all of these belong to it"];
         public string AskMembers => words[
             "Kommuner og andre organisasjoner",
             "Kommunar og andre organisasjonar",
@@ -135,7 +135,6 @@ internal static class NetworkDeskWords
             $"Koordinatoren har tatt dette ut av {name}.",
             $"Koordinatoren har teke dette ut av {name}.",
             $"The coordinator has removed this from {name}."];
-        public string EraseRemovalReason => words["Slett begrunnelsen", "Slett grunngivinga", "Erase the reason"];
         public string WhichNetwork => words[
             "Hvilket nettverk hører dette til?",
             "Kva nettverk høyrer dette til?",

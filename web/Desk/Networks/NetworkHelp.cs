@@ -51,9 +51,9 @@ internal static class NetworkHelp
                     "Ein leiar trykkjer *Start eit nettverk*, og kryssar av for dei som skal inviterast.",
                     "A leader presses *Start a network*, and ticks those to invite."],
                 words[
-                    "Kommuner og foreninger kan først legge ut noe selv når dere åpner for det under *Rett formål, mål og kontakt*. Det gjelder også koordinatoren.",
-                    "Kommunar og foreiningar kan først leggje ut noko sjølve når de opnar for det under *Rett føremål, mål og kontakt*. Det gjeld også koordinatoren.",
-                    "Members that are not centres can post only when you allow it under *Edit purpose, goals and contact*. That includes the coordinator."],
+                    "Kommuner og foreninger kan først legge ut noe selv når dere åpner for det under *Rett formål, mål og kontakt*. Koordinatoren kan alltid.",
+                    "Kommunar og foreiningar kan først leggje ut noko sjølve når de opnar for det under *Rett føremål, mål og kontakt*. Koordinatoren kan alltid.",
+                    "Members that are not centres can post only when you allow it under *Edit purpose, goals and contact*. The coordinator always can."],
                 words[
                     "Søknader står blant oppgavene. Mangler en organisasjon i lista, ber du den som drifter, om å legge den til.",
                     "Søknader står blant oppgåvene. Manglar ein organisasjon i lista, ber du den som driftar, om å leggje han til.",
@@ -67,9 +67,9 @@ internal static class NetworkHelp
                     "Trykk *Ta ut* ved noko som ikkje høyrer heime i nettverket, og skriv kvifor.",
                     "Press *Remove* beside something that does not belong in the network, and say why."],
                 words[
-                    "Etter siste dag viser nettstedet en sluttrapport. Bare den som drifter, kan åpne nettverket igjen.",
-                    "Etter siste dag viser nettstaden ein sluttrapport. Berre den som driftar, kan opne nettverket att.",
-                    "After the last day, the site shows a final report. Only the operator can reopen the network."]),
+                    "Etter siste dag viser nettstedet en sluttrapport, og koordinatoren kan fortsatt skrive saker. Bare den som drifter, kan åpne nettverket igjen.",
+                    "Etter siste dag viser nettstaden ein sluttrapport, og koordinatoren kan framleis skrive saker. Berre den som driftar, kan opne nettverket att.",
+                    "After the last day, the site shows a final report, and the coordinator can still post news. Only the operator can reopen the network."]),
         ];
 
         public ImmutableArray<HelpTopic> HelpWithMemberProfile => [new(words.ContactsAndReach, words.ProfileIsPublic)];

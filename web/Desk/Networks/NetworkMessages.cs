@@ -59,6 +59,16 @@ internal sealed class NetworkMessages : IDeskMessages
             "Dette kan ikkje de endre. Spør koordinatoren eller den som driftar.",
             "You cannot change this. Ask the coordinator or the operator."),
         new(
+            "network.not_a_member",
+            "Dere er ikke med i dette nettverket, eller det er avsluttet. Velg et annet, eller ingen.",
+            "De er ikkje med i dette nettverket, eller det er avslutta. Vel eit anna, eller ingen.",
+            "You do not belong to this network, or it has ended. Choose another one, or none."),
+        new(
+            "member.name_taken",
+            "En annen organisasjon eller et nettverk har dette navnet. Velg et annet.",
+            "Ein annan organisasjon eller eit nettverk har dette namnet. Vel eit anna.",
+            "Another organisation or a network has this name. Choose another one."),
+        new(
             "network.centres_only",
             "Bare sentre kan legge ut i dette nettverket. Spør koordinatoren.",
             "Berre senter kan leggje ut i dette nettverket. Spør koordinatoren.",

@@ -104,6 +104,14 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         {
             await grains.Consultation(consultation).AcknowledgeRemoval(request.Command(), network, cancellation);
         }
+        else if (request.Id<ActivityId>("item") is { } activity)
+        {
+            await grains.Activity(activity).AcknowledgeRemoval(request.Command(), network, cancellation);
+        }
+        else if (request.Id<UpdateId>("item") is { } update)
+        {
+            await grains.Update(update).AcknowledgeRemoval(request.Command(), network, cancellation);
+        }
 
         return DeskResponse.To(request.At.Home);
     }

@@ -27,6 +27,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>What a leader has to enter before people can find the centre, with the page for each.</summary>
     public ImmutableArray<(string Title, string Page)> FirstTasks { get; init; } = [];
 
+    /// <summary>True for a centre, and for a member with a network in which it may post.</summary>
+    public bool MayPostNews { get; init; }
+
     /// <summary>The key of the success message, which tells a sign-in on a shared machine from others.</summary>
     public string? Done { get; init; }
 
@@ -78,6 +81,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             UnreachedAddress = mail.Trouble == MailTrouble.Failed ? mail.Address : null,
             Answers = await Answers(it, tasks.Value, cancellation), Offerings = await Offerings(it, tasks.Value, cancellation),
             Networks = await Networks(it, cancellation),
+            MayPostNews = it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
             Done = it.Query[DeskResponse.DoneParameter],
             FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
             Reshaped = await Reshaped(it, tasks.Value, cancellation),

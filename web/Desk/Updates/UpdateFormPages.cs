@@ -54,7 +54,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
     private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation) =>
-        request.At.IsMember && (await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)).IsEmpty
+        request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
             ? await renderer.Desk<NoOpenNetworkPage>(request.At)
             : DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{NetworkChoice.QueryOf(request)}");
 
@@ -116,7 +116,8 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         }
 
         var (saved, site) = ((await grains.Update(id).Get(request.By, cancellation)).Value, request.At.Site);
-        var networks = await NetworkChoice.Load(request, request.Organisation, saved?.Content.Networks, cancellation);
+        var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
+        var networks = await NetworkChoice.Among(request, open, saved?.Content.Networks, cancellation);
         var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", saved?.Content.Pictures ?? [], cancellation);
         var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
             .AddEach(gallery.Fields);

@@ -1,9 +1,10 @@
-// Shows the networks of a joint item, and ticks the national one while all who are asked belong to it.
+// Shows the networks of a joint item, and ticks the national one while all invited centres belong to it.
 // Once the writer has chosen, the choice is theirs.
 
 for (const fold of document.querySelectorAll('[data-invited]')) {
   const form = fold.closest('form');
   const invited = fold.getAttribute('data-invited');
+  const centres = fold.getAttribute('data-centres')?.split(' ') ?? [];
   const members = fold.getAttribute('data-members')?.split(' ') ?? [];
   /** @type {HTMLInputElement | null} */
   const national = fold.querySelector(`[value="${fold.getAttribute('data-national')}"]`);
@@ -16,7 +17,8 @@ for (const fold of document.querySelectorAll('[data-invited]')) {
     const asked = [...(form?.querySelectorAll(`[name="${invited}"]:checked`) ?? [])];
     if (asked.length > 0) fold.setAttribute('open', '');
     if (!national || hasChosen) return;
-    national.checked = asked.length > 0 && asked.every((box) => members.includes(box.getAttribute('value') ?? ''));
+    const askedCentres = asked.map((box) => box.getAttribute('value') ?? '').filter((id) => centres.includes(id));
+    national.checked = askedCentres.length > 0 && askedCentres.every((id) => members.includes(id));
     if (none) none.checked = !national.checked;
   };
 

@@ -94,9 +94,10 @@ public class KnowingTheWeek
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
         var networks = await grains.NetworkQueries.List(null, 50, none);
         var (network, member, stranger) = await Members(networks);
+        var byStranger = Next() with { By = new(null, stranger, Role.Editor, [], null) };
         Assert.Equal(
             "offering.not_a_member",
-            (await offering.Create(Next(), stranger, group with { MembersOf = [network] }, publish: true, none)).Refusal?.Code);
+            (await offering.Create(byStranger, stranger, group with { MembersOf = [network] }, publish: true, none)).Refusal?.Code);
         Assert.True((await offering.Create(Next(), member[0], group with { MembersOf = [network] }, publish: true, none)).Succeeded);
 
         Assert.True(await Sees(member[1]));

@@ -1,0 +1,97 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using static NetworkBackend.Tests.Networks.SmallNetwork;
+
+namespace NetworkBackend.Tests.Networks;
+
+[Collection("gateway")]
+public class BelongingToANetwork(RunningGateway gateway)
+{
+    [Fact]
+    public async Task lets_a_coordinator_post_always_and_only_news_after_the_last_day()
+    {
+        var network = await SmallNetwork.Start(gateway, membersPublish: false);
+        var members = new[]
+        {
+            new { member = network.Member, role = "coordinator" },
+            new { member = network.Centre, role = "member" },
+        };
+        (await gateway.Operator.Put($"{network.Path}/members:sync", new { members })).IsStatus(200);
+        var seminar = ExampleItems.Activity(network.Member, network.Id);
+        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(201);
+
+        (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, AnyVersion)).IsStatus(200);
+
+        (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(403);
+        (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(409, "network.closed");
+        var ofCentre = ExampleItems.Activity(network.Centre, network.Id);
+        (await network.Coordinator.Post("/v1/activities", ofCentre)).IsProblem(403, "network.not_a_member");
+        using var editor = await Visitor.For(gateway, network.Member);
+        await editor.Follow("Skriv en sak");
+        await editor.Press("Publiser", ("tittel-nb", "Dette lærte vi"), ("tekst-nb", "Mye."));
+        Assert.Single((await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task gives_minutes_and_copies_the_network_while_their_owner_belongs(bool belongs)
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var centre = network.Coordinator;
+        var id = (await centre.Post("/v1/activities", ExampleItems.Activity(network.Centre, network.Id))).Text("id");
+        (await centre.Post($"/v1/activities/{id}/confirm", null, AnyVersion)).IsStatus(200);
+        if (!belongs)
+        {
+            (await centre.Post($"{network.Path}/members/{network.Centre}/leave", null)).IsStatus(200);
+        }
+
+        using var editor = await Visitor.For(gateway, network.Centre);
+        await editor.Open($"/desk/{network.Centre}/aktiviteter/{id}/referat");
+        await editor.Press("Lagre", ("tittel-tekst", "Referat"), ("tekst-tekst", "Vi møttes."));
+        await editor.Press("Lag en sak av teksten");
+        var news = await centre.Get($"/v1/updates/{editor.Address.Split('?')[0].Split('/')[^1]}");
+        Caller by = new(null, new(network.Centre), Role.Editor, [], null);
+        ActivityAgain again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));
+        var copy = await gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(id)).Again(by, again, default);
+
+        Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
+        Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);
+        (await centre.Patch($"/v1/activities/{id}", new { title = "Rettet" }, AnyVersion)).IsStatus(200);
+    }
+
+    [Fact]
+    public async Task shows_a_rejected_application_only_to_its_two_sides()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var member = await gateway.Member();
+        var applicant = await gateway.KeyFor(member, "leader");
+        (await applicant.Post($"{network.Path}/applications", new { member })).IsStatus(201);
+        (await network.Coordinator.Post($"{network.Path}/members/{member}/leave", null)).IsStatus(200);
+
+        foreach (var client in new[] { applicant, network.Coordinator, gateway.Operator })
+        {
+            (await client.Get($"{network.Path}/members/{member}")).IsStatus(200);
+            Assert.Single((await client.Get($"{network.Path}/members?state=left")).Items);
+        }
+
+        foreach (var client in new[] { gateway.Public, network.Municipality })
+        {
+            (await client.Get($"{network.Path}/members/{member}")).IsProblem(404, "membership.not_found");
+            Assert.Equal(2, (await client.Get($"{network.Path}/members")).Json.GetProperty("items").GetArrayLength());
+        }
+    }
+
+    [Fact]
+    public async Task refuses_a_centre_the_name_of_a_member_or_a_network()
+    {
+        var network = await SmallNetwork.Start(gateway);
+
+        foreach (var name in new[] { network.Member, network.Id.ToUpperInvariant() })
+        {
+            var renamed = await network.Coordinator.Patch($"/v1/centres/{network.Centre}", new { name }, AnyVersion);
+            renamed.IsProblem(409, "member.name_taken");
+        }
+    }
+}

@@ -1,0 +1,201 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Storage;
+using NetworkBackend.Waiting;
+using static NetworkBackend.Tests.Networks.SmallNetwork;
+
+namespace NetworkBackend.Tests.Networks;
+
+/// <summary>Every way in which an item names an organisation or a network: who is told, and how they get off.</summary>
+[Collection("gateway")]
+public class NamingOthers(RunningGateway gateway)
+{
+    private const string Reason = "Hører til i nord";
+
+    private static readonly Dictionary<string, Way> ways = new()
+    {
+        ["centre as co-publisher"] = new(
+            "updates", Named.Centre, id => new { inviteCentres = new[] { id } }, WaitingTypes.Consent, Decline),
+        ["member as co-publisher"] = new(
+            "updates", Named.Member, id => new { inviteMembers = new[] { id } }, WaitingTypes.Consent, Decline),
+        ["centre as organiser"] = new(
+            "activities", Named.Centre, id => new { organisers = new[] { id } }, WaitingTypes.Invitation, Leave),
+        ["member as organiser"] = new(
+            "activities", Named.Member, id => new { inviteMembers = new[] { id } }, WaitingTypes.Invitation, Leave),
+        ["centre as party and speaker"] = new("consultations", Named.Centre, Patch: null, WaitingTypes.Joined, LeaveText),
+        ["member as party and speaker"] = new("consultations", Named.Member, Patch: null, WaitingTypes.Joined, LeaveText),
+
+        // A network has agreed by admitting the owner, so its coordinator gets no task.
+        ["network of news"] = new("updates", Named.Network, id => new { networks = new[] { id } }, Told: null, Remove),
+        ["network of an activity"] = new("activities", Named.Network, id => new { network = id }, Told: null, Remove),
+        ["network of an offering"] = new("offerings", Named.Network, id => new { shownIn = new[] { id } }, Told: null, Remove),
+        ["network of a joint text"] = new("consultations", Named.Network, id => new { network = id }, Told: null, Remove),
+    };
+
+    private enum Named
+    {
+        Centre,
+        Member,
+        Network,
+    }
+
+    public static TheoryData<string> All => [.. ways.Keys];
+
+    public static TheoryData<string> OfNetworks => [.. ways.Keys.Where(it => ways[it].Named == Named.Network)];
+
+    [Theory, MemberData(nameof(All))]
+    public async Task tells_the_named_and_lets_them_get_off(string name)
+    {
+        var way = ways[name];
+        var item = await Publish(way);
+        await Join(item);
+
+        await Name(way, item);
+
+        Assert.Equal(way.Told, await TaskOf(item));
+        Assert.True(await IsNamed(item));
+
+        await way.GetOff(item);
+
+        Assert.Null(await TaskOf(item));
+        Assert.False(await IsNamed(item));
+    }
+
+    [Theory, MemberData(nameof(OfNetworks))]
+    public async Task has_one_rule_for_networks(string name)
+    {
+        var way = ways[name];
+        var item = await Publish(way);
+        var naming = way.Patch!(item.NamedId);
+
+        // An outsider is refused, an operator is not, and a network that the item has is not checked again.
+        Assert.True((await item.Editor.Patch(item.Path, naming, AnyVersion)).Status is 403 or 422);
+        (await gateway.Operator.Patch(item.Path, naming, AnyVersion)).IsStatus(200);
+        (await item.Editor.Patch(item.Path, naming, AnyVersion)).IsStatus(200);
+
+        await Remove(item);
+        using var owner = await Visitor.For(gateway, item.Owner);
+        Assert.Contains(Reason, owner.Text, StringComparison.Ordinal);
+        Assert.True(await IsReasonStored(item));
+        await owner.Press("Greit, slett begrunnelsen");
+
+        Assert.DoesNotContain("Tatt ut", owner.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("i nord", (await item.Editor.Get(item.Path)).Json.ToString(), StringComparison.Ordinal);
+        Assert.False(await IsReasonStored(item));
+        (await gateway.Operator.Patch(item.Path, naming, AnyVersion)).IsProblem(409, "network.removed");
+    }
+
+    [PostgresFact, Trait("Size", "long")]
+    public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    {
+        foreach (var name in ways.Keys.Where(it => ways[it].Named == Named.Network))
+        {
+            await new NamingOthers(other).has_one_rule_for_networks(name);
+        }
+
+        await new BelongingToANetwork(other).shows_a_rejected_application_only_to_its_two_sides();
+        await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
+        await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
+    });
+
+    private static async Task Decline(Item item) =>
+        (await item.Leader.Post($"{item.Path}/consents/{item.NamedId}", new { answer = "decline" })).IsStatus(200);
+
+    private static async Task Leave(Item item) =>
+        Assert.InRange((await item.Leader.Post($"{item.Path}/organisers/{item.NamedId}/leave", null)).Status, 200, 204);
+
+    private static async Task LeaveText(Item item) =>
+        (await item.Leader.Delete($"{item.Path}/response/centres/{item.NamedId}")).IsStatus(204);
+
+    private static async Task Remove(Item item) =>
+        (await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason })).IsStatus(204);
+
+    private static async Task Name(Way way, Item item)
+    {
+        if (way.Patch is { } patch)
+        {
+            (await item.Editor.Patch(item.Path, patch(item.NamedId), AnyVersion)).IsStatus(200);
+            return;
+        }
+
+        (await item.Editor.Put($"{item.Path}/response/centres/{item.NamedId}", new { })).IsStatus(200);
+        (await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } })).IsStatus(200);
+    }
+
+    private static async Task Join(Item item)
+    {
+        (await item.Editor.Post($"{item.Network.Path}/applications", new { member = item.Owner })).IsStatus(201);
+        (await item.Network.Coordinator.Post($"{item.Network.Path}/members/{item.Owner}/accept", null)).IsStatus(200);
+    }
+
+    private static async Task<string?> TaskOf(Item item)
+    {
+        var tasks = (await item.Leader.Get($"/v1/centres/{item.Organisation}/waiting")).Items;
+        return tasks.Where(it => it.ToString().Contains(item.Id, StringComparison.Ordinal))
+            .Select(it => it.GetProperty("type").GetString())
+            .SingleOrDefault();
+    }
+
+    /// <summary>True if the owner sees the name, other than in the record of a no.</summary>
+    private static async Task<bool> IsNamed(Item item)
+    {
+        var isParty = item.Kind == "consultations" && item.NamedId == item.Organisation;
+        var shown = (await item.Editor.Get(isParty ? $"{item.Path}/response" : item.Path)).IsStatus(200);
+        return shown.Json.EnumerateObject()
+            .Where(it => it.Name != "removedFrom")
+            .Select(it => it.Value.GetRawText())
+            .Where(it => !it.Contains("\"declined\"", StringComparison.Ordinal))
+            .Any(it => it.Contains($"\"{item.NamedId}\"", StringComparison.Ordinal));
+    }
+
+    private async Task<bool> IsReasonStored(Item item)
+    {
+        var stream = $"%:{item.Id}";
+        var found = await gateway.Services.GetRequiredService<IReadModel>().Query(
+            $"SELECT hash FROM content WHERE stream LIKE {stream} AND body LIKE '%i nord%'",
+            row => row.Text("hash"),
+            CancellationToken.None);
+        return !found.IsEmpty;
+    }
+
+    private async Task<Item> Publish(Way way)
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var owner = await gateway.Centre();
+        var editor = await gateway.KeyFor(owner, "leader");
+        var id = (await editor.Post($"/v1/{way.Kind}", ExampleItems.Of(way.Kind, owner))).IsStatus(201).Text("id");
+        Item item = new(way.Kind, id, owner, editor, network, way.Named);
+        if (way.Kind == "activities")
+        {
+            (await editor.Post($"{item.Path}/confirm", null, AnyVersion)).IsStatus(200);
+        }
+        else if (way.Kind == "consultations")
+        {
+            (await editor.Post($"{item.Path}/open", null)).IsStatus(200);
+            (await editor.Post($"{item.Path}/response", ExampleItems.Response(owner))).IsStatus(201);
+        }
+
+        return item;
+    }
+
+    /// <param name="Kind">The item's collection in the API.</param>
+    /// <param name="Named">What is named.</param>
+    /// <param name="Patch">The change that names it; null for a party, which has operations of its own.</param>
+    /// <param name="Told">The task that the named organisation gets.</param>
+    /// <param name="GetOff">What its leader does to say no.</param>
+    private sealed record Way(string Kind, Named Named, Func<string, object>? Patch, string? Told, Func<Item, Task> GetOff);
+
+    private sealed record Item(string Kind, string Id, string Owner, Client Editor, SmallNetwork Network, Named What)
+    {
+        public string Path => $"/v1/{Kind}/{Id}";
+
+        /// <summary>The named organisation, or the coordinator of the named network.</summary>
+        public string Organisation => What == Named.Member ? Network.Member : Network.Centre;
+
+        public Client Leader => What == Named.Member ? Network.Municipality : Network.Coordinator;
+
+        public string NamedId => What == Named.Network ? Network.Id : Organisation;
+    }
+}
