@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Restores;
 using NetworkBackend.Tests.Storage;
 using NetworkBackend.Waiting;
 using static NetworkBackend.Tests.Networks.SmallNetwork;
@@ -26,6 +27,16 @@ public class NamingOthers(RunningGateway gateway)
             "activities", Named.Member, id => new { inviteMembers = new[] { id } }, WaitingTypes.Invitation, Leave),
         ["centre as party and speaker"] = new("consultations", Named.Centre, Patch: null, WaitingTypes.Joined, LeaveText),
         ["member as party and speaker"] = new("consultations", Named.Member, Patch: null, WaitingTypes.Joined, LeaveText),
+
+        ["centre as partner"] = new("activities", Named.Centre, Partner("supporter"), WaitingTypes.NamedPartner, Leave),
+        ["member as partner"] = new("activities", Named.Member, Partner("co-organiser"), WaitingTypes.NamedPartner, Leave),
+        ["commissioner"] = new(
+            "activities", Named.Member, Partner("commissioner"), WaitingTypes.NamedPartner, Leave, IsPubliclyNamed),
+        ["house of an activity"] = new(
+            "activities", Named.Centre, id => new { location = House(id) }, WaitingTypes.NamedHost, Leave, InvitesPeople),
+        ["house of an offering"] = new(
+            "offerings", Named.Centre, id => new { location = House(id), town = "Vadsø", times = RestartedServer.Daily },
+            WaitingTypes.NamedHost, DeclineAsHost, InvitesPeople),
 
         // A network has agreed by admitting the owner, so its coordinator gets no task.
         ["network of news"] = new("updates", Named.Network, id => new { networks = new[] { id } }, Told: null, Remove),
@@ -55,12 +66,12 @@ public class NamingOthers(RunningGateway gateway)
         await Name(way, item);
 
         Assert.Equal(way.Told, await TaskOf(item));
-        Assert.True(await IsNamed(item));
+        Assert.True(await Stands(way, item));
 
         await way.GetOff(item);
 
         Assert.Null(await TaskOf(item));
-        Assert.False(await IsNamed(item));
+        Assert.False(await Stands(way, item));
     }
 
     [Theory, MemberData(nameof(OfNetworks))]
@@ -99,6 +110,19 @@ public class NamingOthers(RunningGateway gateway)
         await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
         await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
     });
+
+    private static Func<string, object> Partner(string role) => id => new { partners = new[] { new { id, role } } };
+
+    private static object House(string centre) => new { kind = "house", centre };
+
+    private static async Task<bool> IsPubliclyNamed(Client reader, Item item) =>
+        (await reader.Get(item.Path)).IsStatus(200).Json.ToString().Contains(item.NamedId, StringComparison.Ordinal);
+
+    private static async Task<bool> InvitesPeople(Client reader, Item item) =>
+        (await reader.Get($"/v1/agenda?centre={item.Owner}")).Items.Any(it => it.GetProperty("state").GetString() == "on");
+
+    private static async Task DeclineAsHost(Item item) =>
+        (await item.Leader.Post($"{item.Path}/hosts/{item.NamedId}", new { agrees = false })).IsStatus(200);
 
     private static async Task Decline(Item item) =>
         (await item.Leader.Post($"{item.Path}/consents/{item.NamedId}", new { answer = "decline" })).IsStatus(200);
@@ -160,6 +184,8 @@ public class NamingOthers(RunningGateway gateway)
         return !found.IsEmpty;
     }
 
+    private Task<bool> Stands(Way way, Item item) => way.Stands?.Invoke(gateway.Public, item) ?? IsNamed(item);
+
     private async Task<Item> Publish(Way way)
     {
         var network = await SmallNetwork.Start(gateway);
@@ -185,7 +211,10 @@ public class NamingOthers(RunningGateway gateway)
     /// <param name="Patch">The change that names it; null for a party, which has operations of its own.</param>
     /// <param name="Told">The task that the named organisation gets.</param>
     /// <param name="GetOff">What its leader does to say no.</param>
-    private sealed record Way(string Kind, Named Named, Func<string, object>? Patch, string? Told, Func<Item, Task> GetOff);
+    /// <param name="Stands">Whether the public can rely on the name, where the owner goes on seeing it.</param>
+    private sealed record Way(
+        string Kind, Named Named, Func<string, object>? Patch, string? Told, Func<Item, Task> GetOff,
+        Func<Client, Item, Task<bool>>? Stands = null);
 
     private sealed record Item(string Kind, string Id, string Owner, Client Editor, SmallNetwork Network, Named What)
     {
