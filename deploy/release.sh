@@ -41,6 +41,9 @@ fi
 [ -z "$(git status --porcelain -- ':!tests/Releases')" ] || { echo "Commit or undo your changes first: git status" >&2; exit 1; }
 [ -n "$(notes_in docs/releases.md "$version")" ] || { echo "Write the notes first, in docs/releases.md under \"## $version\"." >&2; exit 1; }
 
+# ApiCompat compares the C# client, grains.interfaces and lib with those of the release before.
+dotnet test tests/system --nologo --filter 'FullyQualifiedName~CompilingEarlierSource'
+
 # The golden files: every later release has to read what this one writes. Tests look for releases before they run, so only a second run reads the new one.
 golden=(dotnet test tests/system --nologo --filter 'FullyQualifiedName~Tests.Releases&Size!=long')
 NETWORK_TEST_WRITE=1 "${golden[@]}"

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
+using System.Text.Json.Serialization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Members;
 
@@ -49,6 +51,8 @@ public sealed partial record SeatRules(int LargestParty, int OfferHours, int Mos
 /// <param name="Shares">Reserved seats, until they are released.</param>
 /// <param name="Attended">How many participants were recorded as attending.</param>
 /// <param name="Held">How many reserved seats nobody has taken yet.</param>
+/// <param name="Repeated">Obsolete, and always 0. Source that was written for 0.5.0 names it.</param>
 [GenerateSerializer, Immutable, Alias("pool-view")]
 public sealed partial record PoolView(
-    AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0);
+    AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0,
+    [property: EditorBrowsable(EditorBrowsableState.Never), JsonIgnore] int Repeated = 0);

@@ -78,6 +78,18 @@ public sealed class MakingARelease
     }
 
     [Fact]
+    public async Task tags_nothing_if_earlier_source_would_not_compile()
+    {
+        await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
+        var sdk = Path.Combine(folder, "bin/dotnet");
+        File.SetUnixFileMode(sdk, File.GetUnixFileMode(sdk) | UnixFileMode.UserWrite);
+        await File.AppendAllTextAsync(sdk, "case \"$*\" in *CompilingEarlierSource*) exit 1 ;; esac\n");
+
+        Assert.StartsWith("1", await Run("bash", "deploy/release.sh", "0.3.0"), StringComparison.Ordinal);
+        Assert.Equal("0", await Run("git", "tag"));
+    }
+
+    [Fact]
     public async Task tags_the_earlier_ones_too()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");

@@ -1,0 +1,91 @@
+using System.Reflection;
+using System.Xml.Linq;
+using NetworkBackend.Activities;
+using NetworkBackend.Networks;
+using NetworkBackend.Tests.Clients;
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Releases.Promises;
+
+/// <summary>Source that calls the C# client, grains.interfaces or lib of a release compiles with this one.</summary>
+public sealed class CompilingEarlierSource
+{
+    private const string Standing = "Networks.NetworkStanding.#ctor(NetworkBackend.Networks.NetworkId,System.Boolean";
+
+    /// <summary>deploy/release.sh runs this. It needs the history of the repository.</summary>
+    [Fact, Trait("Size", "long")]
+    public async Task passes_apicompat_against_the_release_before()
+    {
+        var folder = Databases.Folder();
+        await Build(Release.All.Last(it => it.IsOut), folder);
+        var manifest = Path.Combine(Repository.Root, "tests/system/Releases/Promises/dotnet-tools.json");
+        File.Copy(manifest, Path.Combine(folder, "dotnet-tools.json"));
+        await OtherProgram.Run(folder, "dotnet", "tool", "restore");
+
+        // Only the compiler calls the generators.
+        var assemblies = Directory.GetFiles(Path.Combine(folder, "built"), "NetworkBackend.*.dll")
+            .Where(it => Path.GetFileName(it) != "NetworkBackend.Generators.dll").ToList();
+        List<string> breaks = [];
+        foreach (var assembly in assemblies)
+        {
+            breaks.AddRange(await Breaks(assembly, folder));
+        }
+
+        Assert.True(assemblies.Count >= 5);
+        Assert.True(breaks.Count == 0, string.Join('\n', breaks));
+    }
+
+    [Theory]
+    [InlineData("CP0002", $"{Standing},System.Boolean,System.Boolean)", true)]
+    [InlineData("CP0002", $"{Standing})", false)]
+    [InlineData("CP0002", "Activities.PoolView.get_Gone", false)]
+    [InlineData("CP0006", "Updates.IUpdateGrain.Added(System.String)", true)]
+    [InlineData("CP0002", "Updates.IUpdateGrain.Get(System.String)", false)]
+    [InlineData("CP0017", $"{Standing},System.Boolean,System.Boolean)", false)]
+    public void allows_only_added_grain_methods_and_optional_parameters(
+        string diagnostic, string member, bool passes) =>
+        Assert.Equal(
+            passes, SourceCompatibility.Allows(typeof(PoolView).Assembly, diagnostic, $"M:NetworkBackend.{member}"));
+
+    [Fact, Obsolete("It calls obsolete members.")]
+    public void takes_records_apart_as_earlier_releases_did()
+    {
+        PoolView pool = new(AttendanceMode.Physical, Capacity: 9, 0, 0, 0, Shares: [], Held: 2, Repeated: 1);
+        var (_, _, _, _, _, _, _, held) = pool;
+        var (_, _, _, isMember) = new NetworkStanding(new("nett"), Exists: true, IsClosed: false, IsMember: true);
+
+        Assert.Equal((2, 1, true), (held, pool.Repeated, isMember));
+    }
+
+    private static async Task Build(Release release, string folder)
+    {
+        var archive = Path.Combine(folder, "source.tar");
+        await OtherProgram.Run(Repository.Root, "git", "archive", "-o", archive, release.Commit, "--", ".", ":!tests");
+        await OtherProgram.Run(folder, "tar", "-xf", archive);
+
+        var projects = new[] { "clients/dotnet", "grains.interfaces", "lib" }
+            .SelectMany(it => Directory.GetFiles(Path.Combine(folder, it), "*.csproj", SearchOption.AllDirectories));
+        XElement solution = new("Solution", projects.Select(it => new XElement("Project", new XAttribute("Path", it))));
+        await File.WriteAllTextAsync(Path.Combine(folder, "offered.slnx"), solution.ToString());
+        await OtherProgram.Run(
+            folder, "dotnet", "build", "offered.slnx", "-m:1", "-p:RunAnalyzers=false", $"-p:OutDir={folder}/built/");
+    }
+
+    private static async Task<IEnumerable<string>> Breaks(string earlier, string folder)
+    {
+        var current = Assembly.Load(Path.GetFileNameWithoutExtension(earlier));
+        var report = $"{earlier}.findings.xml";
+        await OtherProgram.Run(
+            folder, "dotnet", "apicompat", "--left", earlier, "--right", current.Location,
+            "--enable-rule-cannot-change-parameter-name", "--generate-suppression-file", "--suppression-output-file", report);
+
+        var findings = File.Exists(report) ? XDocument.Load(report).Descendants("Suppression") : [];
+        return
+            from finding in findings
+            let diagnostic = finding.Element("DiagnosticId")!.Value
+            let target = finding.Element("Target")!.Value
+            where !SourceCompatibility.Allows(current, diagnostic, target)
+            select $"{diagnostic} {target}";
+    }
+}
