@@ -21,6 +21,13 @@ internal sealed class WordPressImporter(IServiceProvider services, StartOptions 
             PrivateFile.Write(file, string.Join('\n', report.Left)); // it names texts that were not public
             Console.WriteLine(
                 $"WordPress         {report.Posts} posts, {report.Pages} pages, {report.Pictures} pictures and {report.Documents} documents imported, {report.Known} imported before, {report.Left.Length} not imported: see {file}");
+            if (report.WrongPictures > 0)
+            {
+                Console.WriteLine(
+                    $"                  {report.WrongPictures} pictures of an earlier import may have to be erased: "
+                    + "see the first lines of that file");
+            }
+
             if (report.StillPublic > 0)
             {
                 Console.WriteLine($"                  {report.StillPublic} of them are still public here, from an earlier import: see the first lines of that file");

@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Intake;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
@@ -8,7 +9,7 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>Imports the posts of a site as updates, and also documents that only pages link to, because pages have no files. Thread-safe.</summary>
 internal sealed class ImportedPosts(
     IGrainFactory grains, WrittenHere written, WordPressPictures pictures, WordPressDocuments documents, SiteRedirects redirects, ImportedSite site,
-    Uploads uploads, LeftBehind left)
+    Uploads uploads, WrongPictures wrongPictures, LeftBehind left)
 {
     private int added, known;
 
@@ -34,7 +35,17 @@ internal sealed class ImportedPosts(
         }
 
         var id = await IdOf(it.Item, cancellation);
+        OriginalPost original = new(id, it.Item.Link, it.Title, it.Item.Published);
+        var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
         var update = await grains.Update(id).Get(Caller.System, cancellation);
+        var wrong = await wrongPictures.Find(it, update.Value, cancellation);
+        kept = update.Value?.MergedInto ?? kept;
+        if (kept != id)
+        {
+            left.Add(it, $"a source or a mirror has brought it too, and its URL leads to that copy: {PathOf(kept)}");
+            return PathOf(kept);
+        }
+
         var isKnown = update is { Value.State: not UpdateState.Draft } or { Refusal.Kind: RefusalKind.Gone };
         var isOurs = !isKnown || (update.Value is { State: UpdateState.Published, Redactions.IsEmpty: true }
             && await written.IsAsImported("update", id.Value, cancellation) && await HasItsPicture(update.Value, cancellation));
@@ -45,7 +56,8 @@ internal sealed class ImportedPosts(
             return null;
         }
 
-        gallery = gallery.Count > 0 ? gallery : [.. update.Value?.Content.Pictures ?? []];
+        gallery =
+            gallery.Count > 0 ? gallery : [.. (update.Value?.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
         var body = gallery.Count == 0 ? it.Clean.WithDescriptions(it.Title) : it.Without(figures);
         var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, []).WithPictures(gallery) with
             { Files = [.. (update.Value?.Content.Files ?? []).UnionBy(files, file => file.Id)] };
@@ -62,6 +74,7 @@ internal sealed class ImportedPosts(
             return null;
         }
 
+        await grains.Intake(centre).ReconcileExport(original, cancellation);
         Interlocked.Add(ref added, it.Item.Upload is null ? 1 : 0);
         return PathOf(id);
     }

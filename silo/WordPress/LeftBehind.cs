@@ -40,7 +40,14 @@ internal sealed class LeftBehind
     public static bool IsSetting(WordPressItem item) => settings.Contains(item.Type);
 
     /// <summary>How many texts are public here, and not there.</summary>
-    public int StillPublic => _all.Count(it => it.Place < 0);
+    public int StillPublic => _all.Count(it => it.Place == -1);
+
+    /// <summary>How many pictures an earlier import should not have taken.</summary>
+    public int WrongPictures => _all.Count(it => it.Place == -2);
+
+    /// <summary>These come before everything else.</summary>
+    public void AddWrongPicture(ImportedText post, string what) =>
+        _all.Add(Line(post.Item.Type, post.Item.Id, $"{Name(post.Item, post.Title)}: {what}") with { Place = -2 });
 
     public void Add(WordPressItem item, string title, string why) => _all.Add(Line(item.Type, item.Id, $"{Name(item, title)}: {why}"));
 

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
 
@@ -22,17 +21,15 @@ internal sealed partial class Shortcodes
     private static readonly string[] titles = ["title", "heading", "text", "question", "subhead", "caption"];
     private static readonly string[] buttons = ["button_text", "text", "title", "label"];
 
-    /// <summary>The ids of pictures that they show, in order.</summary>
-    public List<long> Pictures { get; } = [];
-
-    /// <summary>True if a gallery shows all pictures that were uploaded for the text.</summary>
-    public bool ShowsAllPictures { get; private set; }
+    /// <summary>The uploads that they show.</summary>
+    public Galleries Galleries { get; } = new();
 
     /// <summary>The names of commands that show something else, such as a form, a map or a list.</summary>
     public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
 
     public string Replace(string text)
     {
+        text = Comment().Replace(text, "");
         text = Encoded().Replace(text, it => Lost(it.Groups[1].Value));
         text = Captioned().Replace(text, AsFigure);
         return Command().Replace(text, Shown);
@@ -66,20 +63,26 @@ internal sealed partial class Shortcodes
         var values = Value().Matches(given).ToLookup(
             it => it.Groups["key"].Value.ToLowerInvariant(), it => it.Groups["value"].Value.Trim('"', '\''));
         string? First(IEnumerable<string> keys) => keys.SelectMany(it => values[it]).FirstOrDefault(it => it.Length > 0);
-        var pictures = values.Where(it => PictureKey().IsMatch(it.Key)).SelectMany(it => it).Where(it => Numbers().IsMatch(it))
-            .SelectMany(it => it.Split(',')).Select(it => long.Parse(it, CultureInfo.InvariantCulture)).ToArray();
-        Pictures.AddRange(pictures);
-        ShowsAllPictures |= name == "gallery" && pictures.Length == 0;
-        if (values.SelectMany(it => it).Select(AddressIn).FirstOrDefault(it => it is not null) is { } address)
+        var namesUploads = Galleries.IsAboutUploads(name, values);
+        if (namesUploads && !Galleries.TryAdd(name, values))
         {
-            return PictureFile().IsMatch(address) ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n"
-                : $"\n\n<a href=\"{address}\">{First(buttons) ?? address}</a>\n\n";
+            Lost(name);
         }
 
         var isLayout = builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !Computed().IsMatch(name);
+        if (values.SelectMany(it => it).Select(AddressIn).FirstOrDefault(it => it is not null) is { } address)
+        {
+            if (!PictureFile().IsMatch(address))
+            {
+                return $"\n\n<a href=\"{address}\">{First(buttons) ?? address}</a>\n\n";
+            }
+
+            return isLayout ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n" : Lost(name);
+        }
+
         return name is "caption" or "wp_caption" ? First(["caption"]) ?? ""
             : isLayout ? First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n" : ""
-            : name is "embed" or "gallery" || pictures.Length > 0 ? "\n\n"
+            : name is "embed" || namesUploads ? "\n\n"
             : Lost(name);
     }
 
@@ -121,11 +124,11 @@ internal sealed partial class Shortcodes
     [GeneratedRegex("map|form|grid|posts|blog|portfolio|slider|code|widget|login|search", RegexOptions.IgnoreCase)]
     private static partial Regex Computed();
 
-    [GeneratedRegex("^(?:ids|include|images?|image_id|gallery_ids|attachment_id)$")]
-    private static partial Regex PictureKey();
-
-    [GeneratedRegex(@"^[0-9]{1,18}(?:, ?[0-9]{1,18})*$")]
-    private static partial Regex Numbers();
+    /// <summary>
+    /// Browsers show nothing of a comment. Those of the block editor are kept, because they have settings.
+    /// </summary>
+    [GeneratedRegex(@"<!--(?!\s*/?wp:).*?-->", RegexOptions.Singleline)]
+    private static partial Regex Comment();
 
     [GeneratedRegex(@"^https?://[^\s""<>]+$", RegexOptions.IgnoreCase)]
     private static partial Regex Address();

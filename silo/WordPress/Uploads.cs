@@ -15,7 +15,8 @@ internal sealed partial class Uploads
     private readonly Dictionary<string, WordPressItem> _byPath = new(StringComparer.Ordinal);
     private readonly ILookup<long, WordPressItem> _byParent;
     private readonly string? _folder;
-    private readonly string _host;
+    private readonly HashSet<string> _hosts;
+    private readonly HashSet<string> _files;
     private readonly ConcurrentDictionary<string, (WordPressItem Upload, string Target)> _taken = new(StringComparer.Ordinal);
 
     /// <param name="export">The export.</param>
@@ -25,7 +26,10 @@ internal sealed partial class Uploads
         All = [.. export.Items.Where(it => it.Upload is not null)];
         _byId = All.ToFrozenDictionary(it => it.Id);
         _byParent = All.ToLookup(it => it.Parent);
-        _host = export.Home?.IdnHost ?? "";
+        var addresses = All.Select(it => it.Upload!.Address).ToArray();
+        var home = export.Home?.AbsoluteUri ?? export.Items.FirstOrDefault()?.Link ?? "";
+        _hosts = [.. addresses.Append(home).Select(HostOf)];
+        _files = [.. addresses.Select(FileNameOf)];
 
         // Before others, so that a file with the same name as an original is found by its own name.
         foreach (var item in All)
@@ -66,8 +70,11 @@ internal sealed partial class Uploads
         At(text, shown).Concat(InGalleries(item, text)).DistinctBy(it => it.Upload!.Address);
 
     /// <summary>The uploads that the shortcodes of a text show.</summary>
-    public IEnumerable<WordPressItem> InGalleries(WordPressItem item, WordPressText text) =>
-        text.Pictures.Select(Find).OfType<WordPressItem>().Concat(text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : []);
+    public IEnumerable<WordPressItem> InGalleries(WordPressItem item, WordPressText text)
+    {
+        var attached = text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : [];
+        return text.Pictures.Select(Find).OfType<WordPressItem>().Concat(attached.ExceptBy(text.Excluded, it => it.Id));
+    }
 
     /// <summary>The upload for each URL of a picture in a text.</summary>
     public IEnumerable<WordPressItem> At(WordPressText text, IEnumerable<string> shown)
@@ -75,14 +82,18 @@ internal sealed partial class Uploads
         var ids = Picture().Matches(text.Html).Select(it => (Source: Source().Match(it.Value), Id: IdOfPicture().Match(it.Value)))
             .Where(it => it is { Source.Success: true, Id.Success: true }).ToLookup(
                 it => PathOf(WebUtility.HtmlDecode(it.Source.Groups[1].Value)), it => long.Parse(it.Id.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
-        return shown.Select(it => ids[PathOf(it)].Select(Find).FirstOrDefault(found => found is not null) ?? At(it));
+
+        // The number alone proves nothing: it comes along when a picture is copied from another site.
+        return shown.Select(address =>
+            ids[PathOf(address)].Select(Find).FirstOrDefault(it => HasFile(it, address)) ?? At(address));
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>
     public IEnumerable<WordPressItem> LinkedIn(WordPressText text, Uri? at) => (
         from link in Link().Matches(text.Html)
         let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole) && whole.IsAbsoluteUri ? whole : null
-        where address is not null && (_byPath.ContainsKey(PathOf(address.AbsoluteUri)) || (IsOfSite(address) && Folder().IsMatch(address.AbsolutePath)))
+        where address is not null && (_byPath.ContainsKey(PathOf(address.AbsoluteUri))
+            || (IsOfSite(address.AbsoluteUri) && Folder().IsMatch(address.AbsolutePath)))
         select At(address.AbsoluteUri)).DistinctBy(it => it.Upload!.Address);
 
     /// <summary>True for pictures in formats that the site can show.</summary>
@@ -111,6 +122,7 @@ internal sealed partial class Uploads
     /// <summary>Why an upload stays behind: not everybody could open it. Null without a sign of that.</summary>
     public string? ReasonAgainst(WordPressItem upload) =>
         upload.Restriction is { } field ? $"not everybody may have seen it ({field})"
+        : MayBeForeign(upload) ? "it may be a file of another website"
         : upload.HasPassword ? "it has a password"
         : upload.Status is not (null or "" or "inherit" or "publish") ? $"it was not public ({upload.Status})"
         : FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!) ? "not everybody could open the files in its folder"
@@ -139,12 +151,37 @@ internal sealed partial class Uploads
     private WordPressItem At(string address)
     {
         var path = PathOf(address);
-        return _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(Size().Replace(path, ""))
+        var listed = _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(Size().Replace(path, ""));
+        return (IsOfSite(address) ? listed : null)
             ?? new(0, "attachment", "inherit", "", address, "", 0, null, "", "", [], false, 0, null, new(address, null, null), []);
     }
 
-    private bool IsOfSite(Uri address) =>
-        address.IdnHost == _host || address.IdnHost == $"www.{_host}" || $"www.{address.IdnHost}" == _host || Delivery().IsMatch(address.IdnHost);
+    private bool IsOfSite(string address) => _hosts.Contains(HostOf(address));
+
+    /// <summary>The uploads folder can have another file of that name. Sites in a network share their host.</summary>
+    private bool MayBeForeign(WordPressItem upload) =>
+        upload is { Id: 0, Upload.Address: var address } && (!IsOfSite(address) || _files.Contains(FileNameOf(address)));
+
+    private static bool HasFile(WordPressItem? upload, string address) =>
+        upload is not null && FileNameOf(upload.Upload!.Address) == FileNameOf(address);
+
+    /// <summary>The month and name of the original, which stay when a site moves.</summary>
+    private static string FileNameOf(string address)
+    {
+        var path = Edited().Replace(Size().Replace(PathOf(address), ""), "");
+        return Month().Match(path) is { Success: true } month ? month.Value : path;
+    }
+
+    private static string HostOf(string address)
+    {
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var whole))
+        {
+            return "";
+        }
+
+        var host = Delivery().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
+        return OldAddresses.NormalHost(host).Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
+    }
 
     /// <summary>Jetpack delivers pictures from i0.wp.com/{host}/{path}.</summary>
     [GeneratedRegex(@"^i[0-9]\.wp\.com$")]

@@ -21,7 +21,13 @@ public sealed record WordPressSite(string File, string? Uploads, string? Owner, 
 /// <param name="Left">What could not be imported, each thing by name and with the reason.</param>
 /// <param name="Documents">The number of documents that were imported now.</param>
 /// <param name="StillPublic">How many texts an earlier import published that are not public there; the first lines of <paramref name="Left"/>.</param>
-public sealed record WordPressReport(int Posts, int Pages, int Pictures, int Known, ImmutableArray<string> Left, int Documents = 0, int StillPublic = 0);
+public sealed record WordPressReport(int Posts, int Pages, int Pictures, int Known, ImmutableArray<string> Left, int Documents = 0, int StillPublic = 0)
+{
+    /// <summary>
+    /// How many pictures an earlier import should not have taken. Their lines come before all others.
+    /// </summary>
+    public int WrongPictures { get; init; }
+}
 
 /// <summary>
 /// Imports posts, pages and pictures of a WordPress site, and redirects its URLs to them. Ids are derived from those in WordPress, so another import completes
@@ -46,7 +52,8 @@ internal sealed class WordPressImport(
         ReusedBlocks blocks = new(site.Export);
         SiteRedirects redirects = new(grains, store, clock, site);
         ImportedPages pages = new(grains, store, written, redirects, site, left);
-        ImportedPosts posts = new(grains, written, pictures, documents, redirects, site, uploads, left);
+        WrongPictures wrongPictures = new(grains, written, site, uploads);
+        ImportedPosts posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
         var rest = site.Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !LeftBehind.IsSetting(it)).ToArray();
         List<WordPressItem> ofPages = [];
         var done = 0;
@@ -74,12 +81,16 @@ internal sealed class WordPressImport(
             left.AddUpload(upload);
         }
 
+        await wrongPictures.Report(left, cancellation);
         blocks.Report(left);
         SiteMenus.Report(site.Export, left);
         await redirects.ReportDeleted(written, left, cancellation);
         await redirects.LeadUploads(uploads, cancellation);
         await redirects.LeadLists(of.Here, cancellation);
-        return new(posts.Added, pages.Added, pictures.Added, posts.Known + pages.Known, left.Lines(uploads), documents.Added, left.StillPublic);
+        return new(posts.Added, pages.Added, pictures.Added, posts.Known + pages.Known, left.Lines(uploads), documents.Added, left.StillPublic)
+        {
+            WrongPictures = left.WrongPictures,
+        };
 
         async Task Take(WordPressItem item, CancellationToken token)
         {

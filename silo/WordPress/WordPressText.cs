@@ -14,6 +14,9 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
     /// <summary>Reusable blocks can contain others, and also themselves.</summary>
     private const int DeepestBlock = 5;
 
+    /// <summary>The ids of the pictures that a gallery of all pictures leaves out.</summary>
+    public ImmutableArray<long> Excluded { get; private init; } = [];
+
     /// <summary>Why not everybody may have seen all of it; null without a sign of that.</summary>
     public string? Restriction { get; private init; }
 
@@ -31,9 +34,13 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
         SortedSet<string> missing = new(StringComparer.Ordinal);
         var html = Media().Replace(shortcodes.Replace(Computed().Replace(text, it => LinkOf(it, missing))), LinkTo);
         html = Cover().Replace(html, "$0<img src=\"$1\">");
-        return new(
-            text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : Paragraphs(html), [.. shortcodes.Pictures], shortcodes.ShowsAllPictures,
-            [.. shortcodes.Unknown, .. missing]) { Restriction = WordPress.Restriction.In(stored) ?? WordPress.Restriction.In(text) };
+        var galleries = shortcodes.Galleries;
+        html = text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : Paragraphs(html);
+        return new(html, [.. galleries.Pictures], galleries.ShowsAll, [.. shortcodes.Unknown, .. missing])
+        {
+            Excluded = [.. galleries.Excluded],
+            Restriction = WordPress.Restriction.In(stored) ?? WordPress.Restriction.In(text),
+        };
     }
 
     private static string WithReused(string text, Func<long, string?> reused, int depth) => depth == DeepestBlock ? text : Reused().Replace(

@@ -1,7 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using NetworkBackend.Intake;
 using NetworkBackend.Pages;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
 using NetworkBackend.Versions;
 
 namespace NetworkBackend.Silo.WordPress;
@@ -10,7 +13,7 @@ namespace NetworkBackend.Silo.WordPress;
 internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> concepts)
 {
     /// <summary>The beginning of the ids of an import's commands.</summary>
-    public const string Prefix = "wordpress:";
+    public const string Prefix = PostCopies.ExportCommands;
 
     /// <param name="concept">The grain type.</param>
     /// <param name="id">The id.</param>
@@ -21,6 +24,18 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
         var last = await readModel.Query(
             TextHistory.Events("command", written.StreamOf(id), [.. written.Writing], long.MaxValue, 1), row => row.TextOrNull("command"), cancellation);
         return last.SingleOrDefault()?.StartsWith(Prefix, StringComparison.Ordinal) == true;
+    }
+
+    /// <summary>The pictures that imports have ever given to an update.</summary>
+    public async Task<ImmutableArray<PictureId>> ImportedPictures(UpdateId id, CancellationToken cancellation)
+    {
+        var updates = concepts.Single(it => it.Name == "update");
+        var stream = updates.StreamOf(id.Value);
+        var writings = await readModel.Query(
+            TextHistory.Events("command, payload", stream, [.. updates.Writing], long.MaxValue, int.MaxValue),
+            row => (Command: row.TextOrNull("command") ?? "", Payload: row.Text("payload")), cancellation);
+        var imported = writings.Where(it => it.Command.StartsWith(Prefix, StringComparison.Ordinal));
+        return [.. imported.SelectMany(it => JournalJson.Read<Writing>(it.Payload).Said.PictureIds()).Distinct()];
     }
 
     /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
@@ -39,4 +54,7 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
                 .Select(it => (long.Parse(it.Path[begin.Length..], CultureInfo.InvariantCulture), it.There)),
         ];
     }
+
+    /// <summary>What all events that write an update have in common.</summary>
+    private sealed record Writing(ContentHashes Said);
 }

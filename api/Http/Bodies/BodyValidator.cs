@@ -109,15 +109,6 @@ internal sealed class BodyValidator
         {
             Add($"{path}.{missing.Name}", "is required");
         }
-
-        foreach (var property in type.Properties.Where(it => errors.Count == 0 && seen.Contains(it.Name)))
-        {
-            var rule = Attributes(property).OfType<FirstOfAttribute>().FirstOrDefault();
-            if (rule?.Error(value.GetProperty(property.Name), value) is { } error)
-            {
-                Add($"{path}.{property.Name}", error);
-            }
-        }
     }
 
     private void Member(JsonElement value, JsonPropertyInfo property, string path, bool isPatch)

@@ -12,6 +12,10 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     private const string State = "state";
     private readonly ConcurrentDictionary<RouteEndpoint, (ReadEndpoint Get, ReadOnlyFields Fields)?> _pairs = new();
 
+    /// <summary>A field of a body that was sent back, also a read-only one; undefined if there is none.</summary>
+    public static JsonElement SentBack(HttpContext http, string name) =>
+        http.Items[typeof(RoundTrips)] is JsonElement body && body.TryGetProperty(name, out var field) ? field : default;
+
     /// <summary>A body without what only a response has. The result still has to be validated.</summary>
     /// <param name="http">The request.</param>
     /// <param name="body">Its body, which does not match the request record as it is.</param>
@@ -26,6 +30,7 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             return new(body, null);
         }
 
+        http.Items[typeof(RoundTrips)] = body;
         var writable = fields.RemoveFrom(body);
         if (!isPatch || !body.EnumerateObject().Any(fields.Contains))
         {

@@ -30,15 +30,23 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(
-        OrganisationId owner, string externalId, Write<ExternalUpdateRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId owner, string externalId, Write<ExternalUpdateRequest> write, IGrainFactory grains,
+        HttpContext http, CancellationToken cancellation)
     {
         if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > LongestId || externalId.Any(char.IsControl))
         {
             return invalidId;
         }
 
+        var post =
+            write.Body.ToPost(owner, externalId) with { Conflicting = SentPictures.ConflictIn(write.Body, http) };
+        if (post.Conflicting is null && SentPictures.Disagree(write.Body))
+        {
+            return SentPictures.Disagreement;
+        }
+
         var update = await Find(owner, externalId, grains, cancellation);
-        var outcome = await update.Mirror(write.Command, write.Body.ToPost(owner, externalId), cancellation);
+        var outcome = await grains.Intake(owner).Mirror(write.Command, update, post, cancellation);
         var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
         return outcome.Value is { Result: MirrorResult.Created } created
             ? result with { Location = $"/v1/updates/{created.Update.Id}" }
@@ -49,14 +57,15 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         OrganisationId owner, string externalId, Caller caller, IGrainFactory grains, CancellationToken cancellation)
     {
         var update = await Find(owner, externalId, grains, cancellation);
-        return (await update.GetExternal(caller, cancellation)).ToResult(it => ResponseOf(it, externalId));
+        return (await grains.Update(update).GetExternal(caller, cancellation)).ToResult(it => ResponseOf(it, externalId));
     }
 
     private static async Task<ApiResult<NoContent>> Delete(
         OrganisationId owner, string externalId, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
     {
         var update = await Find(owner, externalId, grains, cancellation);
-        return (await update.WithdrawAtSource(write.Command, cancellation)).ToResult(_ => NoContent.It);
+        var outcome = await grains.Intake(owner).WithdrawAtSource(write.Command, update, cancellation);
+        return outcome.ToResult(_ => NoContent.It);
     }
 
     private static async Task<ApiResult<ListResponse<ExternalUpdateSummaryResponse>>> List(
@@ -73,9 +82,9 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         return next(call);
     }
 
-    private static async Task<IUpdateGrain> Find(
+    private static async Task<UpdateId> Find(
         OrganisationId owner, string externalId, IGrainFactory grains, CancellationToken cancellation) =>
-        grains.Update(new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation)));
+        new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation));
 
     private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) => UpdateResponse.From(external.Update) with
     {

@@ -32,6 +32,10 @@ internal static class ExternalUpdateOperations
         changes nothing, and returns `200` with the result `ignored`. A post with a text that was erased is ignored too.
         Publishing a draft, deleting a picture or erasing only an earlier revision does not lock the update.
 
+        `originalUrl` identifies the post among those that a source or the WordPress import has brought. Such a copy is
+        merged into this update. If staff have edited, withdrawn or erased the copy, the post is `ignored` instead.
+        Relative links in the texts are resolved against `originalUrl`.
+
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
         that has removed the update is left out. If you send back what you read, give `files` as ids, and add
         `"publish": false` to keep a draft.

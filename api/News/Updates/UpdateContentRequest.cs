@@ -34,7 +34,6 @@ internal abstract record UpdateContentRequest
     public Audience Audience { get; init; }
 
     /// <summary>The id of the main picture, which must belong to the owner. If you send <c>pictures</c>, it must be their first.</summary>
-    [FirstOf("pictures")]
     public PictureId? Picture { get; init; }
 
     /// <summary>Its pictures in their order. The first is the main picture.</summary>

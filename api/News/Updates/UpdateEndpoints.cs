@@ -45,6 +45,11 @@ internal sealed class UpdateEndpoints : IEndpoints
 
     private static async Task<ApiResult<UpdateResponse>> Draft(Write<UpdateRequest> write, IGrainFactory grains, CancellationToken cancellation)
     {
+        if (SentPictures.Disagree(write.Body))
+        {
+            return SentPictures.Disagreement;
+        }
+
         if (write.Body is { Publish: true, PublishAt: not null })
         {
             return UpdateRequest.PublishedAndScheduled;
@@ -80,8 +85,13 @@ internal sealed class UpdateEndpoints : IEndpoints
     private static async Task<ApiResult<UpdateResponse>> Get(UpdateId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.Update(id).Get(caller, cancellation)).ToResult(UpdateResponse.From);
 
-    private static async Task<ApiResult<UpdateResponse>> Revise(UpdateId id, Write<UpdatePatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Revise(write.Command, write.Body.ToChange(), cancellation));
+    private static async Task<ApiResult<UpdateResponse>> Revise(
+        UpdateId id, Write<UpdatePatch> write, IGrainFactory grains, HttpContext http, CancellationToken cancellation)
+    {
+        var change = write.Body.ToChange();
+        change = change with { Conflicting = SentPictures.ConflictIn(change, http) };
+        return Changed(await grains.Update(id).Revise(write.Command, change, cancellation));
+    }
 
     /// <summary>Replaces the text in one language. The other languages come from the version that the edit is based on; a concurrent edit is refused.</summary>
     private static async Task<ApiResult<UpdateResponse>> PutText(

@@ -132,10 +132,11 @@ internal sealed record UpdatePatch : IMergePatch
 
     /// <summary>The id of a picture of the owner, which replaces the first picture. An empty string removes the first picture.</summary>
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
-    [FirstOf("pictures")]
     public string? Picture { get; init; }
 
-    /// <summary>All pictures in their order. Those that you leave out are removed. If you also send <c>picture</c>, it must be the first.</summary>
+    /// <summary>
+    /// All pictures in their order. Those that you leave out are removed. Change either this or <c>picture</c>.
+    /// </summary>
     [MaxLength(UpdatePicture.Most)]
     public ImmutableArray<UpdatePictureRecord>? Pictures { get; init; }
 

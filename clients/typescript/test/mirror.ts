@@ -5,13 +5,23 @@ type Image = { url: string; alt: string; content: Blob };
 export type Post = { id: string; title: string; body: string; url: string; date: string; image?: Image };
 
 export async function mirror(client: NetworkClient, owner: string, posts: Post[]) {
-  for (const { id, title, body, url, date, image } of posts) {
+  const failures: string[] = [];
+  const report = (id: string) => (error: unknown) => failures.push(`Post ${id}: ${error}`);
+
+  // Deletions come first, because somebody may have asked for them.
+  for await (const { externalId } of client.externalUpdates.list(owner)) {
+    if (posts.some((post) => post.id === externalId)) continue;
+    await client.externalUpdates.delete(owner, externalId).catch(report(externalId));
+  }
+  for (const post of posts) {
+    await send(post).catch(report(post.id));
+  }
+  if (failures.length > 0) throw new Error(failures.join("\n"));
+
+  async function send({ id, title, body, url, date, image }: Post) {
     const picture =
       image && (await client.uploads.picture(image.content, { owner, alt: image.alt, externalId: image.url }));
     const texts = [{ language: "nb", title, body }];
     await client.externalUpdates.put(owner, id, { texts, picture: picture?.id, originalUrl: url, originalDate: date });
-  }
-  for await (const { externalId } of client.externalUpdates.list(owner)) {
-    if (!posts.some((post) => post.id === externalId)) await client.externalUpdates.delete(owner, externalId);
   }
 }

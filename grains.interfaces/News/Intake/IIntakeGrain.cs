@@ -21,6 +21,20 @@ public interface IIntakeGrain : IGrainWithStringKey
     /// </summary>
     [Alias("take")] Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
 
+    /// <summary>Mirrors a post, and reconciles it with its copies from sources and WordPress. Idempotent.</summary>
+    [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(
+        Command command, UpdateId update, ExternalPost post, CancellationToken cancellation);
+
+    /// <summary>Withdraws a mirrored post with its copies. Idempotent.</summary>
+    [Alias("withdraw-at-source")] Task<Outcome<UpdateView>> WithdrawAtSource(
+        Command command, UpdateId update, CancellationToken cancellation);
+
+    /// <summary>
+    /// Reconciles a post of a WordPress export with its copies. The import calls it before and after it creates the
+    /// update. Returns the update that stands for the post; if that is another, the import writes nothing. Idempotent.
+    /// </summary>
+    [Alias("reconcile-export")] Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation);
+
     /// <summary>Merges imported updates into updates that the centre has since published itself with the same content.</summary>
     [Alias("look-for-twins")] Task LookForTwins(CancellationToken cancellation);
 
@@ -56,6 +70,14 @@ public sealed partial record IncomingItem(
     [Id(0)]
     public ImmutableArray<MediaLink> Media { get; init; } = [];
 }
+
+/// <summary>What identifies a post on its own website.</summary>
+/// <param name="Update">The id that it has here, or would get.</param>
+/// <param name="Address">Its URL there.</param>
+/// <param name="Title">Its title.</param>
+/// <param name="Published">When it was published there.</param>
+[GenerateSerializer, Immutable, Alias("original-post")]
+public sealed partial record OriginalPost(UpdateId Update, string? Address, string Title, DateTimeOffset? Published);
 
 /// <summary>The result of importing an item.</summary>
 public enum TakenAs

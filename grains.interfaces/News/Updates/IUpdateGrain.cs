@@ -92,6 +92,17 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// </summary>
     [Alias("follow")] Task Follow(Command command, Announcement announcement, CancellationToken cancellation);
 
+    /// <summary>
+    /// Records a mirrored post without its words: as merged into a copy that staff have edited, or as withdrawn if
+    /// <paramref name="into"/> is null. Only the owner's intake calls it. It does nothing if the update exists.
+    /// </summary>
+    [Alias("suppress")] Task Suppress(
+        OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation);
+
+    /// <summary>Merges it into another copy of the same post. Only the owner's intake calls it. Idempotent.</summary>
+    [Alias("merge-copy")] Task<Outcome<UpdateView>> MergeCopy(
+        Command command, UpdateId into, CancellationToken cancellation);
+
     /// <summary>Returns a mirrored update to its owner, in any state.</summary>
     [Alias("get-external")] Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation);
 

@@ -90,6 +90,10 @@ public sealed partial record UpdateChange(
     [Id(31)]
     public ImmutableArray<UpdatePicture>? Pictures { get; init; }
 
+    /// <summary>If set, the one that differs from the stored pictures counts, and no other picture field.</summary>
+    [Id(33)]
+    public ConflictingPictures? Conflicting { get; init; }
+
     /// <summary>Who wrote it; empty to remove that.</summary>
     [Id(32)]
     public string? Byline { get; init; }

@@ -18,6 +18,13 @@ public sealed partial record UpdatePicture(
     public const int Most = 30;
 }
 
+/// <summary>A lead picture and a list that disagree, because a program changed one and sent both back.</summary>
+/// <param name="Lead">The lead picture; null to remove it.</param>
+/// <param name="All">The list.</param>
+/// <param name="Revision">The revision that the program read; null if it does not say.</param>
+[GenerateSerializer, Immutable, Alias("conflicting-pictures")]
+public sealed partial record ConflictingPictures(PictureId? Lead, ImmutableArray<UpdatePicture> All, int? Revision);
+
 /// <summary>A picture with what an update says below it.</summary>
 [GenerateSerializer, Immutable, Alias("figure")]
 public sealed partial record Figure(ShownPicture Picture, string? Caption = null, string? Credit = null)

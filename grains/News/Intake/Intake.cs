@@ -12,6 +12,7 @@ namespace NetworkBackend.Intake;
 /// <summary>The events of a centre's intake of imported items. Their names are stored in the journal permanently.</summary>
 [JsonDerivedType(typeof(ItemTaken), "intake.item_taken")]
 [JsonDerivedType(typeof(ItemRecognised), "intake.item_recognised")]
+[JsonDerivedType(typeof(AddressRecorded), "intake.address_recorded")]
 [JsonDerivedType(typeof(MergeProposed), "intake.merge_proposed")]
 [JsonDerivedType(typeof(MergeDismissed), "intake.merge_dismissed")]
 internal abstract record IntakeEvent;
@@ -21,6 +22,9 @@ internal sealed record ItemTaken(UpdateId Update, SourceId Source, ImmutableArra
 
 /// <summary>An item was recognised as an existing update, imported or written here. The event adds the keys that were new.</summary>
 internal sealed record ItemRecognised(UpdateId Update, SourceId Source, ImmutableArray<string> Keys) : IntakeEvent;
+
+/// <summary>A mirror or the WordPress import named a post's original address. The event adds its hashed keys.</summary>
+internal sealed record AddressRecorded(UpdateId Update, ImmutableArray<string> Keys) : IntakeEvent;
 
 /// <summary>An imported update may be about the same as one written by the centre. A person has to decide.</summary>
 internal sealed record MergeProposed(MergePair Pair, SourceId Source) : IntakeEvent;

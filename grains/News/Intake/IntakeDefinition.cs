@@ -25,6 +25,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
     {
         ItemTaken it => $"imported an item of the source {it.Source} for {id}, as the update {it.Update}",
         ItemRecognised it => $"recognised an item of the source {it.Source} for {id} as the update {it.Update}",
+        AddressRecorded it => $"recorded for {id} the original address of the update {it.Update}",
         MergeProposed it => $"reported to {id} that the update {it.Pair.Imported} may duplicate the update {it.Pair.Into}",
         MergeDismissed it => $"decided for {id} that the update {it.Pair.Imported} does not duplicate the update {it.Pair.Into}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
@@ -41,6 +42,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
                 : ImmutableArray<Statement>.Empty,
         ],
         ItemRecognised recognised => Keys(it.Id, recognised.Update, recognised.Keys),
+        AddressRecorded recorded => Keys(it.Id, recorded.Update, recorded.Keys),
         MergeProposed { Pair: var pair } proposed =>
         [
             Statement.Of($"""

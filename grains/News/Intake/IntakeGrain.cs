@@ -13,7 +13,9 @@ namespace NetworkBackend.Intake;
 
 /// <summary>Not reentrant, so that an item is looked up and recorded before the next one is handled.</summary>
 [GrainType("intake")]
-internal sealed class IntakeGrain(IJournal<CentreIntake, IntakeEvent> journal, KnownItems known, TimeProvider clock) : Grain, IIntakeGrain
+internal sealed partial class IntakeGrain(
+    IJournal<CentreIntake, IntakeEvent> journal, KnownItems known, PostCopies copies, TimeProvider clock)
+    : Grain, IIntakeGrain
 {
     /// <summary>The overlap of two searches for duplicates, for updates that are published during a search.</summary>
     private static readonly TimeSpan overlap = TimeSpan.FromMinutes(1);
@@ -131,7 +133,8 @@ internal sealed class IntakeGrain(IJournal<CentreIntake, IntakeEvent> journal, K
         journal.Record(Command(what, Caller.System), decide, AppendExtras.Silent, cancellation);
 
     /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
-    private Command Command(string what, Caller by) => new(by, $"intake:{Centre}:{what}:{Guid.CreateVersion7()}", "");
+    private Command Command(string what, Caller by) =>
+        new(by, $"{PostCopies.IntakeCommands}{Centre}:{what}:{Guid.CreateVersion7()}", "");
 
     /// <summary>Derives the update's id from the key, so that a repetition after a crash does not create a second update.</summary>
     private UpdateId Made(string key)

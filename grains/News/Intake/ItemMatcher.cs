@@ -52,7 +52,10 @@ internal sealed class ItemMatcher(KnownItems known)
     private async Task<bool> IsAt(OrganisationId centre, IncomingItem item, UpdateId update, CancellationToken cancellation)
     {
         var (ever, keys) = (await known.Ever(update, cancellation), await known.Keys(centre, update, cancellation));
-        if (!item.Keys.Any(it => Is(it, KeyNames.Id)) && !ever.IsEmpty
+
+        // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
+        var isErasedPost = ever.All(it => it.IsOwn) && (await known.Of(update, cancellation)).IsEmpty;
+        if (!item.Keys.Any(it => Is(it, KeyNames.Id)) && !ever.IsEmpty && !isErasedPost
             && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated)))
         {
             return false;

@@ -18,7 +18,7 @@ internal sealed record ExternalOrigin(string IdHash, ImmutableArray<Organisation
     public ExternalOrigin With(UpdateEvent change) => change switch
     {
         UpdateEdited { AtSource: false } or UpdateRevised { AtSource: false } => this with { IsTakenOver = true },
-        UpdateWithdrawn { AtSource: not true } or DraftDeleted => this with { IsTakenOver = true },
+        UpdateWithdrawn { AtSource: not true } or DraftDeleted or UpdateMerged => this with { IsTakenOver = true },
         CentresInvited invited => this with { Invited = Invited.AddRange(invited.Centres) },
         _ => this,
     };

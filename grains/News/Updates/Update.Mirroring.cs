@@ -50,6 +50,7 @@ internal sealed partial record Update
             InviteMembers = draft.InviteMembers.RemoveRange(External.Invited),
             Audience = content.Audience,
             Pictures = content.Pictures,
+            Conflicting = post.Conflicting,
             Byline = content.Byline ?? "",
             Files = draft.Files,
             Media = content.Media,
@@ -83,6 +84,13 @@ internal sealed partial record Update
         _ when CheckMirroring(by) is { } refusal => refusal,
         UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
         _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
+    };
+
+    public Decision<UpdateEvent> MergeCopy(UpdateViewer who, UpdateId into, DateTimeOffset now) => State switch
+    {
+        _ when ForOwner(who) is { } refusal => refusal,
+        UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
+        _ => new UpdateMerged(into, now),
     };
 
     private static UpdateEvent AtSource(UpdateEvent change) => change switch

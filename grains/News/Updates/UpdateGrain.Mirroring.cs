@@ -1,5 +1,7 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Html;
 using NetworkBackend.Journals;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -9,9 +11,6 @@ namespace NetworkBackend.Updates;
 /// <summary>Follows a post of another website, by the same decisions as any other draft or revision.</summary>
 internal sealed partial class UpdateGrain
 {
-    /// <summary>The recorded reason, for the owner's staff.</summary>
-    private const string RemovedAtSource = "Fjernet fra nettstedet som saken kom fra.";
-
     public async Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation)
     {
         ForgetIfUnknown();
@@ -20,11 +19,17 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
-        await KeepRemoved(post.Draft.Owner, post.Draft.Content.Texts, source: null, post.ExternalId, cancellation);
+        // Releases before 0.7.0 stored a text as it was sent, so it can have been erased in either form.
+        var sent = post;
+        post = WithAbsoluteLinks(sent);
+        var texts = post.Draft.Content.Texts.AddRange(sent.Draft.Content.Texts);
+        await KeepRemoved(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             await Journal.Settled(cancellation);
-            var outcome = Exists ? await TryCorrect(command, post, cancellation) : await TryCreate(command, post, cancellation);
+            var outcome = Exists
+                ? await TryCorrect(command, post, sent, cancellation)
+                : await TryCreate(command, post, cancellation);
             if (outcome is not null)
             {
                 return outcome;
@@ -33,6 +38,24 @@ internal sealed partial class UpdateGrain
 
         throw StorageException.Contended();
     }
+
+    public Task Suppress(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation)
+    {
+        // Not as the server, whose withdrawals a restore does not repeat.
+        Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
+        if (into is { } copy)
+        {
+            UpdateMerged merged = new(copy, Clock.Now());
+            return RecordPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
+        }
+
+        var reason = WrittenText.Of("", WithdrawalReasons.OfCopy);
+        UpdateWithdrawn withdrawn = new(reason.Hash, Clock.Now());
+        return RecordPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
+    }
+
+    public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
+        Record(command, (it, who) => it.MergeCopy(who, into, Clock.Now()), AppendExtras.Silent, cancellation);
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
@@ -46,9 +69,16 @@ internal sealed partial class UpdateGrain
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
-        var reason = WrittenText.Of("", RemovedAtSource);
+        var reason = WrittenText.Of("", WithdrawalReasons.AtSource);
         var extras = AppendExtras.Silent with { Texts = [reason] };
         return Record(command, (it, who) => it.WithdrawAtSource(who.By, reason.Hash, Clock.Now()), extras, cancellation);
+    }
+
+    private static ExternalPost WithAbsoluteLinks(ExternalPost post)
+    {
+        var content = post.Draft.Content;
+        var texts = content.Texts.Select(it => it with { Body = RelativeLinks.Resolve(it.Body, content.OriginalUrl) });
+        return post with { Draft = post.Draft with { Content = content with { Texts = [.. texts] } } };
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
@@ -66,10 +96,11 @@ internal sealed partial class UpdateGrain
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
-    private async Task<Outcome<ExternalUpdate>?> TryCorrect(Command command, ExternalPost post, CancellationToken cancellation)
+    private async Task<Outcome<ExternalUpdate>?> TryCorrect(
+        Command command, ExternalPost post, ExternalPost sent, CancellationToken cancellation)
     {
         var (before, version) = Journal.Durable;
-        if (before.Ignores(post))
+        if (before.Ignores(post) || before.Ignores(sent))
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
             return (await GetExternal(command.By, cancellation)).Select(it => it with { Result = MirrorResult.Ignored });

@@ -22,6 +22,14 @@ internal sealed partial class UpdateGrain
             return;
         }
 
+        UpdateWithdrawn withdrawn = new(RemovalContext.Reason.Hash, Clock.Now());
+        await RecordPlaceholder(Caller.System, owner, source, externalId, withdrawn, RemovalContext.Reason, cancellation);
+    }
+
+    private async Task RecordPlaceholder(
+        Caller by, OrganisationId owner, SourceId? source, string? externalId, UpdateEvent ending, StoredText? reason,
+        CancellationToken cancellation)
+    {
         var (said, texts) = UpdateTexts.Of(new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: []));
         var identity = externalId is null ? null : WrittenText.Salted(externalId);
         var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
@@ -35,11 +43,10 @@ internal sealed partial class UpdateGrain
             Imported = source is { } id ? new(id, LinkHash: null, said.Texts[0]) : null,
             OfMember = facts.IsOfMember ? true : null,
         };
-        UpdateWithdrawn withdrawn = new(RemovalContext.Reason.Hash, Clock.Now());
-        ImmutableArray<UpdateEvent> events = [drafted, .. Update.Identify(identity?.Hash).Events, withdrawn];
-        texts = texts.Add(RemovalContext.Reason);
+        ImmutableArray<UpdateEvent> events = [drafted, .. Update.Identify(identity?.Hash).Events, ending];
+        texts = reason is null ? texts : texts.Add(reason);
 
-        Command command = new(Caller.System, $"{Id}:keep-removed", Fingerprint: "");
+        Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");
         var extras = AppendExtras.Silent with { Texts = identity is null ? texts : texts.Add(identity) };
         var outcome = await Record(command, it => it.State == UpdateState.Unknown ? events : [], extras, cancellation);
         if (!outcome.Succeeded)

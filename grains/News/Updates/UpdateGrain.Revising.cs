@@ -46,11 +46,29 @@ internal sealed partial class UpdateGrain
             : content.WithPictures(pictures).WithLead(change.Picture);
     }
 
+    /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>
+    private async Task<UpdateChange> ResolvePictures(UpdateChange change, Update before, CancellationToken cancellation)
+    {
+        if (change.Conflicting is not { } sent)
+        {
+            return change;
+        }
+
+        // A draft keeps its revision when it is edited, and is published with it.
+        var hasReadCurrent = before.Revision > 1 && sent.Revision == before.Revision;
+        var earlier = hasReadCurrent ? [] : await history.Writings(cancellation);
+        var stored = await history.Content(cancellation);
+        var pictures = PictureConflicts.Resolve(sent, stored, [.. earlier.Select(it => it.Said)]);
+        change = change with { Pictures = pictures, Picture = null, HasNoPicture = false };
+        return pictures is null ? change : change with { Conflicting = null };
+    }
+
     /// <returns>The outcome, and true if the files or pictures changed meanwhile, so that nothing was decided.</returns>
     private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryRevise(
         Command command, UpdateChange change, CancellationToken cancellation, bool isMirrored = false)
     {
         var before = Journal.Durable.State;
+        change = await ResolvePictures(change, before, cancellation);
         var files = change.Files is { } ids ? await lookup.Files(before.Owner, ids, cancellation) : (ImmutableArray<AttachedFile>?)null;
         var networks = change.Then is { IsNow: true } && before.State != UpdateState.Published
             ? change.Networks ?? before.Said.Networks : [.. (change.Networks ?? []).Except(before.Said.Networks)];
@@ -111,6 +129,7 @@ internal sealed partial class UpdateGrain
             var erased = replaced is null ? null : replaced with { ReasonHash = reason.Hash };
             var decision = isOld ? UpdateRefusals.WrittenMeanwhile
                 : update.Revise(who, change, UpdateTexts.Changed(update.Said, change, attached, pictured), content, facts, Clock.Now(), erased)
+                    .Unless(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
                     .Unless(UpdateContentFields.All.Check(content, now))
                     .Then(events => update.With(events).Advance(who, change.Then, facts, Clock.Now()))
                     .UnlessClosed(closed, update.Joining);

@@ -56,6 +56,9 @@ internal static class UpdateRefusals
         RefusalKind.Conflict, "update.is_withdrawn", "A withdrawn update cannot be changed. Write a new one.");
     public static Refusal IsMerged { get; } = new(
         RefusalKind.Conflict, "update.is_merged", "This imported update was merged into another one. Change the update in `mergedInto` instead.");
+    public static Refusal PicturesAmbiguous { get; } = new(
+        RefusalKind.Invalid, "update.pictures_ambiguous",
+        "`picture` is not the first of `pictures`, and it is unclear which you changed. Send only one of them.");
     public static Refusal NotImported { get; } = new(
         RefusalKind.Conflict, "update.not_imported", "Only imported updates can be merged into the centre's own. See `origin`.");
     public static Refusal NoTwin { get; } = new(

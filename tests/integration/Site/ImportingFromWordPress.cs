@@ -61,6 +61,42 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
+    public async Task removes_a_wrongly_taken_picture_from_unedited_posts_and_lists_it_until_it_is_erased()
+    {
+        var centre = await gateway.Centre();
+        var month = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
+        await File.WriteAllBytesAsync(Path.Combine(month, "privat.jpg"), Drawings.Jpeg(60, 40));
+        site.AddPicture("2023/05/privat.jpg", "Privat");
+        site.Add("Urørt", "Tekst. [gallery ids=1]", gateway.Name("urort"), category: centre);
+        site.Add("Redigert", "Tekst. [gallery ids=1]", gateway.Name("redigert"), category: centre);
+        Assert.Equal(0, (await Import()).WrongPictures);
+        var listed = await gateway.Public.Get($"/v1/updates?centre={centre}");
+        var paths = listed.Items.Select(it => $"/v1/updates/{it.GetProperty("id")}").ToArray();
+        var edited = await gateway.Operator.Patch(paths[0], new { byline = "Styret" }, ("If-Match", "*"));
+        var picture = $"/v1/pictures/{edited.Text("picture")}";
+
+        // Release 0.6.0 read this plugin's shortcode as a gallery.
+        var file = site.Save(folder);
+        var export = await File.ReadAllTextAsync(file);
+        await File.WriteAllTextAsync(file, export.Replace("[gallery", "[ngg", StringComparison.Ordinal));
+        foreach (var report in new[] { await Again(), await Again() })
+        {
+            Assert.Equal(2, report.WrongPictures);
+            Assert.EndsWith(
+                $"no longer shows it; erase it with DELETE {picture}", report.Left[0], StringComparison.Ordinal);
+            Assert.EndsWith(
+                $"still shows it; erase it with DELETE {picture}", report.Left[1], StringComparison.Ordinal);
+        }
+
+        Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
+        (await gateway.Operator.Delete(picture)).IsStatus(204);
+        Assert.Equal(0, (await Again()).WrongPictures);
+
+        Task<WordPressReport> Again() =>
+            NetworkSilo.ImportWordPress(gateway.Services, new(file, folder, Owner: null), (_, _) => { }, default);
+    }
+
+    [Fact]
     public async Task leads_from_the_old_addresses_to_the_new_ones()
     {
         var centre = await gateway.Centre();

@@ -60,7 +60,7 @@ public class EventsInARestore
         file: stored
         help: written
         hours: checked tidied followed
-        intake: item_taken item_recognised merge_proposed merge_dismissed
+        intake: item_taken item_recognised address_recorded merge_proposed merge_dismissed
         key: issued
         member: created changed
         membership: invited applied agreed

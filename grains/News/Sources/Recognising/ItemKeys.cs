@@ -64,6 +64,10 @@ internal static partial class ItemKeys
         return [.. items.Select(it => AddressOf(it.Link) is { } address && shared.Contains(address) ? Digest.Of(address, 32) : null)];
     }
 
+    /// <summary>The digest that an item with this URL has in its key; null if the URL identifies nothing.</summary>
+    public static string? DigestOfAddress(string? link) =>
+        AddressOf(Links.Clean(link)) is { } address ? Digest.Of(address, 32) : null;
+
     private static HashSet<string> Shared(ImmutableArray<CleanItem> items) =>
         [.. items.GroupBy(it => AddressOf(it.Link)).Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{Said(one)}").Distinct().Count() > 1)
             .Select(it => it.Key).OfType<string>()];

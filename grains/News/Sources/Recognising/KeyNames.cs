@@ -17,6 +17,12 @@ internal static class KeyNames
 
     public const string Address = "address:";
 
+    /// <summary>The URL of a mirrored post. <see cref="Address"/> stays with the copy that came first.</summary>
+    public const string Mirror = "mirror:";
+
+    /// <summary>The same for a post of a WordPress export.</summary>
+    public const string Export = "export:";
+
     /// <summary>A URL that several items share, so that it identifies none of them.</summary>
     public const string Page = "page:";
 

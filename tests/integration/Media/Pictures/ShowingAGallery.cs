@@ -50,7 +50,7 @@ public class ShowingAGallery(RunningGateway gateway)
         var same = await Patch(new { pictures = Captioned(ids, "B"), picture = ids[0] });
         Assert.Equal(1, same.Json.GetProperty("revision").GetInt32());
         var reordered = Captioned([ids[1], ids[0]], "B");
-        (await Patch(new { pictures = reordered, picture = ids[0] })).IsStatus(400);
+        (await Patch(new { pictures = reordered, picture = ids[2] })).IsProblem(422, "update.pictures_ambiguous");
         (await gateway.Operator.Post("/v1/updates", new { owner = centre, copyOf = update, pictures = reordered, picture = ids[2] })).IsStatus(400);
         Assert.Equal(["", "B1", "B2"], Captions(await Patch(new { picture = await Upload(gateway, centre) })));
         Assert.Equal(["B1", "B2"], Captions(await Patch(new { picture = "" })));

@@ -11,17 +11,48 @@ internal static class NightlyMirror
 {
     public static async Task Mirror(NetworkClient client, string owner, Post[] posts)
     {
-        foreach (var (id, title, body, url, date, image) in posts)
-        {
-            var picture = image is null ? null : await client.Uploads.PictureAsync(image.Content, new(owner, image.Alt, image.Url));
-            ExternalPost post = new([new("nb", title, body)]) { Picture = picture?.Id, OriginalUrl = url, OriginalDate = date };
-            await client.ExternalUpdates.PutAsync(owner, id, post);
-        }
+        List<string> failures = [];
 
+        // Deletions come first, because somebody may have asked for them.
         var sent = await client.ExternalUpdates.ListAsync(owner).Select(it => it.ExternalId).ToListAsync();
         foreach (var id in sent.Except(posts.Select(it => it.Id)))
         {
-            await client.ExternalUpdates.DeleteAsync(owner, id);
+            await Attempt(id, () => client.ExternalUpdates.DeleteAsync(owner, id));
+        }
+
+        foreach (var post in posts)
+        {
+            await Attempt(post.Id, () => Send(post));
+        }
+
+        if (failures.Count > 0)
+        {
+            throw new InvalidOperationException(string.Join('\n', failures));
+        }
+
+        async Task Send(Post post)
+        {
+            var picture = post.Image is { } image
+                ? await client.Uploads.PictureAsync(image.Content, new(owner, image.Alt, image.Url))
+                : null;
+            await client.ExternalUpdates.PutAsync(owner, post.Id, new([new("nb", post.Title, post.Body)])
+            {
+                Picture = picture?.Id,
+                OriginalUrl = post.Url,
+                OriginalDate = post.Date,
+            });
+        }
+
+        async Task Attempt(string id, Func<Task> step)
+        {
+            try
+            {
+                await step();
+            }
+            catch (Exception error)
+            {
+                failures.Add($"Post {id}: {error.Message}");
+            }
         }
     }
 }

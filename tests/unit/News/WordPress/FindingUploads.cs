@@ -14,7 +14,7 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src=\"@/image-2.jpg\">", "image-2.jpg")]
     [InlineData("<img src=\"@/image-2-300x200.jpg\">", "image-2.jpg")]
     [InlineData("<img src=\"@/foto-1024x768.jpg\">", "foto-scaled.jpg")]
-    [InlineData("<img class=\"size-large wp-image-2\" src=\"@/annet-navn.jpg\">", "image-2.jpg")]
+    [InlineData("<img class=\"size-large wp-image-2\" src=\"@/annet-navn.jpg\">", "annet-navn.jpg")]
     [InlineData("<img src=\"https://i0.wp.com/gammel.example/wp-content/uploads/2019/05/image-2.jpg?w=300\">", "image-2.jpg")]
     [InlineData("<img src=\"@/ukjent.jpg\">", "ukjent.jpg")]
     public void takes_the_picture_of_a_text_and_no_other(string html, string name) =>
@@ -40,6 +40,38 @@ public sealed class FindingUploads : IDisposable
     {
         File.WriteAllText(Path.Combine(folder, "hemmelig.jpg"), "");
         Assert.Null(Uploads(Directory.CreateDirectory(Path.Combine(folder, "a", "b")).FullName).FileOf(new(address, "../../hemmelig.jpg", null)));
+    }
+
+    [Theory]
+    [InlineData("[gallery columns=2 link=file]", "1 2 3")]
+    [InlineData("[gallery exclude='1, 3']", "2")]
+    [InlineData("[gallery ids=3,1 include=2]", "3 1")]
+    [InlineData("[gallery exclude=”2”]", "")]
+    [InlineData("[gallery ids='1,']", "")]
+    [InlineData("[gallery id=7]", "")]
+    [InlineData("[gallery tag=sommer]", "")]
+    [InlineData("<!-- [gallery] -->", "")]
+    [InlineData("[ngg src=galleries ids=2]", "")]
+    [InlineData("[products ids=1,2]", "")]
+    [InlineData("[popup fallback='https://gammel.example/@/image.jpg']", "")]
+    [InlineData("[vc_single_image image=2]", "2")]
+    [InlineData("[vc_single_image image=2 source=featured_image]", "")]
+    [InlineData("<img class=wp-image-2 src='https://annet.example/@/plakat.jpg'>", "")]
+    [InlineData("<img src='https://annet.example/@/image.jpg'>", "")]
+    [InlineData("<img src='https://i0.wp.com/annet.example/@/image.jpg'>", "")]
+    [InlineData("<img src='https://gammel.example/wp-content/uploads/sites/3/2019/05/image.jpg'>", "")]
+    [InlineData("<img class=wp-image-3 src='https://tidligere.example/@/foto-300x200.jpg'>", "3")]
+    [InlineData("<img src='http://www.gammel.example/@/image.jpg'>", "1")]
+    public void takes_only_what_a_post_certainly_showed(string stored, string ids)
+    {
+        var text =
+            WordPressText.Of(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ => null);
+        var addresses = NetworkBackend.Sources.Cleaning.CleanText.Of(text.Html, new(Site), null).Pictures;
+        var uploads = Uploads(null);
+
+        var taken = uploads.ShownIn(Item(0, ""), text, addresses).Where(it => uploads.ReasonAgainst(it) is null);
+
+        Assert.Equal(ids, string.Join(' ', taken.Select(it => it.Id)));
     }
 
     [Fact]

@@ -1,0 +1,9 @@
+namespace NetworkBackend.Updates;
+
+/// <summary>Why the server withdrew a website's post. Stored reasons are compared with these, so they stay.</summary>
+internal static class WithdrawalReasons
+{
+    public const string AtSource = "Fjernet fra nettstedet som saken kom fra.";
+
+    public const string OfCopy = "Den samme saken fra nettstedet er trukket tilbake eller slettet her.";
+}

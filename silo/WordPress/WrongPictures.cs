@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+using NetworkBackend.Callers;
+using NetworkBackend.Pictures;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Finds pictures that an earlier import gave to a post which may not have shown them. Thread-safe.</summary>
+internal sealed class WrongPictures(IGrainFactory grains, WrittenHere written, ImportedSite site, Uploads uploads)
+{
+    private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
+    private readonly ConcurrentDictionary<PictureId, bool> _shown = [];
+
+    /// <summary>Looks at all revisions, so that every import reports a picture until it is erased.</summary>
+    public async Task<List<PictureId>> Find(ImportedText post, UpdateView? update, CancellationToken cancellation)
+    {
+        // An export of posts alone does not say what their galleries showed.
+        if (uploads.All.Count == 0 || (update?.Owner ?? site.OwnerOf(post.Item)) is not { } owner)
+        {
+            return [];
+        }
+
+        HashSet<PictureId> shown = [];
+        foreach (var picture in PostPicture.AllOf(post, uploads).Where(it => uploads.ReasonAgainst(it.Upload) is null))
+        {
+            shown.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value)}"));
+            shown.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value, isOld: true)}"));
+        }
+
+        foreach (var picture in shown)
+        {
+            _shown[picture] = true;
+        }
+
+        List<PictureId> wrong = [];
+        var imported = update is null ? [] : await written.ImportedPictures(update.Id, cancellation);
+        foreach (var picture in imported.Except(shown))
+        {
+            if ((await grains.Picture(picture).Get(cancellation)).Succeeded)
+            {
+                wrong.Add(picture);
+                _wrong.Add((post, update!.Id, picture));
+            }
+        }
+
+        return wrong;
+    }
+
+    public async Task Report(LeftBehind left, CancellationToken cancellation)
+    {
+        foreach (var (post, update, picture) in _wrong)
+        {
+            var now = (await grains.Update(update).Get(Caller.Public, cancellation)).Value;
+            var isPublic = now?.Content.Pictures.Any(it => it.Id == picture) == true;
+            var state = isPublic ? "still shows" : "no longer shows";
+            var advice = _shown.ContainsKey(picture)
+                ? "another post did show it, so it need not be erased"
+                : $"erase it with DELETE /v1/pictures/{picture}";
+            var finding = $"an earlier import took the picture {picture}, which the post may not have shown";
+            left.AddWrongPicture(post, $"{finding}; /nyheter/{update} {state} it; {advice}");
+        }
+    }
+}
