@@ -22,7 +22,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     {
         var sought = Whereabouts.Sought(text);
         var one = sought is null ? null : new SelectedArea([sought], []);
-        return sought is { IsGuess: false } ? one : OfList(text) ?? one;
+        return sought is { IsGuess: false } || IsDistrictAndTown(text) ? one : OfList(text) ?? one;
     }
 
     /// <summary>What a selection's counties mean; null if it has none.</summary>
@@ -35,6 +35,24 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
 
     /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>
     public bool HasFewerThan(string text) => Around.Length + InCounties.Length < Parts(text).Distinct().Count();
+
+    /// <summary>
+    /// <c>Berg, Trondheim</c>. The list lacks most districts, and has a village of that name elsewhere, or several.
+    /// A municipality has no postcode of its own, and its centre has more than one.
+    /// </summary>
+    private static bool IsDistrictAndTown(string text)
+    {
+        if (text.Split(',', Trimmed) is not [var first, var second] || !Counties.Named(first).IsEmpty)
+        {
+            return false;
+        }
+
+        var list = PlaceList.All;
+        var namesakes = list.Named(PlaceSpelling.KeyOf(first));
+        var isVillage =
+            namesakes.Length > 1 || namesakes.Any(it => list.SizeOf(it) == 1 || Plain(it.Name) != Plain(first));
+        return isVillage && !namesakes.Any(list.IsTown) && list.Named(PlaceSpelling.KeyOf(second)).Any(list.IsTown);
+    }
 
     /// <summary>Null if the text is no list of counties and places. An unknown name among several known ones is left out.</summary>
     private static SelectedArea? OfList(string text)

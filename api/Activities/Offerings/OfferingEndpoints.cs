@@ -12,6 +12,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Offerings;
 
@@ -72,6 +73,13 @@ internal sealed class OfferingEndpoints : IEndpoints
         RefuseDuplicate refuseDuplicate, Write<OfferingRequest> write, IGrainFactory grains, CancellationToken cancellation)
     {
         var (id, body) = (write.Made<OfferingId>("off"), write.Body);
+        if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
+        {
+            // Earlier releases ignored the field here, so a network that the centre is not in must not fail the request.
+            var permitted = await grains.NetworkQueries.OpenTo(body.Owner, cancellation);
+            body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
+        }
+
         var created = await Written(body, () => refuseDuplicate.IsOn
             ? grains.OfferingImport(body.Owner).Add(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
             : grains.Offering(id).Create(write.Command, body.Owner, body.ToFacts(), body.Publish, cancellation));

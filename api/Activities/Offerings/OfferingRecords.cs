@@ -71,7 +71,10 @@ internal abstract partial record OfferingFields : WeeklyRequest
     /// <summary>Who can see it. <c>members</c> needs <c>networks</c>.</summary>
     public Audience Audience { get; init; }
 
-    /// <summary>With <c>members</c> as <c>audience</c>: the networks whose members see it. The centre has to be one of them.</summary>
+    /// <summary>
+    /// With <c>members</c> as <c>audience</c>: the networks whose members see it. The centre has to be one of them.
+    /// A new public offering without <c>shownIn</c> is shown in those of them that the centre may use.
+    /// </summary>
     [MaxLength(50), Distinct]
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
 

@@ -33,7 +33,7 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
     {
         builder.TakesSelection(
             SelectionRules.Responses, "submission", ("centre", "A response is of those that signed it."), ("q", "It searches the consultation."),
-            ("kind", "Without it, op-eds are left out."));
+            ("member", "A response is of those that signed it."), ("kind", "Without it, op-eds are left out."));
         builder.TakesPage();
     }
 

@@ -50,7 +50,11 @@ internal static class SelectionParameters
             name, "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."),
         "place" => Text(name, "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."),
         "county" => Text(name, "Only items in these counties, separated by commas: where they happen, or for texts where their centres are."),
-        "forWhom" => new(name, "Only offerings and materials for these people, or for any of several, separated by commas.", typeof(ForWhom)),
+        "forWhom" => new(
+            name,
+            "Only items for these people, or for any of several, separated by commas. "
+            + "The tag `pårørende` counts as `relatives`, and `unge` as `young-people`.",
+            typeof(ForWhom)),
         "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
         "online" => new(name, "true for what people can join online or by telephone, false for what they can come to.", typeof(YesOrNo)),
         "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),

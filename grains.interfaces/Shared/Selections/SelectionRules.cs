@@ -27,7 +27,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 
     /// <summary>Submitted responses.</summary>
     public static SelectionRules Responses { get; } = new(
-        "centre", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang", "county", "placeholder")
+        "centre", "member", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang", "county", "placeholder")
     {
         Kinds = NamesOf<JointTextKind>(),
     };

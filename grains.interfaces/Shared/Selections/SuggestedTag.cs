@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Selections;
 
@@ -13,8 +14,8 @@ public sealed record SuggestedTag(string Tag, string Nynorsk, string English)
     [
         new("rus", "rus", "drugs and alcohol"),
         new("psykisk helse", "psykisk helse", "mental health"),
-        new("pårørende", "pårørande", "family and friends"),
-        new("unge", "unge", "young people"),
+        new("pårørende", "pårørande", "family and friends") { ForWhom = Offerings.ForWhom.Relatives },
+        new("unge", "unge", "young people") { ForWhom = Offerings.ForWhom.YoungPeople },
         new("eldre", "eldre", "older people"),
         new("arbeid", "arbeid", "work"),
         new("bolig", "bustad", "housing"),
@@ -22,6 +23,13 @@ public sealed record SuggestedTag(string Tag, string Nynorsk, string English)
         new("fysisk aktivitet", "fysisk aktivitet", "physical activity"),
         new("brukermedvirkning", "brukarmedverknad", "user involvement"),
     ];
+
+    /// <summary>The people that it names. Selecting them also finds items with this tag.</summary>
+    public ForWhom? ForWhom { get; init; }
+
+    /// <summary>Returns the people that some tags name. The read model stores them.</summary>
+    public static IEnumerable<ForWhom> PeopleIn(IEnumerable<string> tags) =>
+        All.IntersectBy(tags.Select(KeyOf), it => it.Tag).Select(it => it.ForWhom).OfType<ForWhom>();
 
     /// <summary>
     /// Returns the form in which tags are compared: in lower case, with single spaces, and a suggested one in Bokmål.

@@ -17,6 +17,8 @@ internal sealed class SelectedAgenda(
     AgendaSources sources, AgendaSelection selection, DateTimeOffset now, IReadOnlySet<string>? withWords = null,
     IEnumerable<OrganisationId>? inFormerRegions = null)
 {
+    private static readonly Criterion forRelatives = new(Criterion.ForWhom, SelectionRules.NameOf(ForWhom.Relatives));
+
     private readonly ImmutableArray<Criterion> criteria =
         [.. Criterion.NamedBy(selection.Selection), .. Selector.InRegions(selection.Selection, sources.Houses.Values, inFormerRegions ?? [])];
 
@@ -121,7 +123,8 @@ internal sealed class SelectedAgenda(
             .Where(activity => criteria.All(it => Meets(activity, it)))
             .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
             .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
-            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering))),
+            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering))
+                || (selection.Sought == Sought.Relatives && Meets(it, forRelatives))),
     ];
 
     private bool HasWords(string id) => withWords?.Contains(id) ?? true;
@@ -130,7 +133,7 @@ internal sealed class SelectedAgenda(
     {
         Sought.JustCome => offering.Facts.Access == OfferingAccess.WalkIn,
         Sought.Groups => offering.Facts.Kind is OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup,
-        Sought.Relatives => offering.Facts.ForWhom.Contains(ForWhom.Relatives),
+        Sought.Relatives => forRelatives.IsMetBy(offering),
         _ => true,
     };
 

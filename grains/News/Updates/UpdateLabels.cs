@@ -76,6 +76,7 @@ internal static class UpdateLabels
         .. of.Unread.Select(it => ("unread", it.Value)),
         .. of.Said.Topics.Select(it => ("topic", it)),
         .. of.Said.Material is { } material ? LabelsOf(material, of) : [],
+        .. SuggestedTag.PeopleIn(of.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
         .. of.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
         .. of.Said.Networks.Select(it => ("network", it.Value)),
     ];

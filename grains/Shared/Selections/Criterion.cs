@@ -49,7 +49,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
         Centre => Values.Contains(offering.Owner.Value),
         Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
         Topic => offering.Facts.Topics.Any(Values.Contains),
-        ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())),
+        ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())) || NamesPeople(offering.Facts.Tags),
         Tag => HasAny(offering.Facts.Tags),
         OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
         _ => false,
@@ -63,6 +63,7 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
         Centre => centres.Any(it => Values.Contains(it.Value)),
         Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
         Topic => activity.Profile.Topics.Any(Values.Contains),
+        ForWhom => NamesPeople(activity.Profile.Tags),
         Tag => HasAny(activity.Profile.Tags),
         OfKind => Values.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
         _ => false,
@@ -71,6 +72,9 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     /// <summary>The SQL condition that a column has one of the values.</summary>
     public string In(string column, Conditions where) =>
         $"{column} IN ({string.Join(", ", Values.Select(where.Value).DefaultIfEmpty("NULL"))})";
+
+    private bool NamesPeople(ImmutableArray<string>? tags) =>
+        SuggestedTag.PeopleIn(tags ?? []).Any(it => Values.Contains(it.Word()));
 
     private bool HasAny(ImmutableArray<string>? tags) => (tags ?? []).Select(SuggestedTag.KeyOf).Any(Values.Contains);
 }

@@ -13,6 +13,8 @@ internal static class WeeklyRules
     /// <summary>The calendar ends before anything could be computed from a later day.</summary>
     private static readonly DateOnly latest = DateOnly.MaxValue.AddDays(-Furthest);
 
+    private static readonly DateOnly earliest = DateOnly.MinValue.AddDays(2 * Furthest);
+
     /// <summary>What is wrong with the times, naming the element; null if nothing is.</summary>
     public static Refusal? Error(this WeeklyTimes times)
     {
@@ -44,7 +46,8 @@ internal static class WeeklyRules
         IsSlip(time.TimeOfDay) ? WeeklyRefusals.EndsTooEarly
         : time is { Every: not 1, OfMonth: not null } ? WeeklyRefusals.TwoRhythms
         : time.Every != 1 && times.From is null ? WeeklyRefusals.NoFirstWeek
-        : times.From > latest || !HasDate(times with { Times = [time], Exceptions = [] }) ? WeeklyRefusals.NoDate
+        : times.From > latest || times.Until < earliest ? WeeklyRefusals.NoDate
+        : !HasDate(times with { Times = [time], Exceptions = [] }) ? WeeklyRefusals.NoDate
         : null;
 
     private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>

@@ -9,13 +9,14 @@ public class ConnectingAProgram(RunningGateway gateway)
     [Theory]
     [InlineData("nettsted", "files.write pictures.write updates.publish updates.write")]
     [InlineData("endringer", "webhooks.read webhooks.write")]
-    [InlineData("aktiviteter", "activities.write")]
+    [InlineData("aktiviteter", "activities.write pictures.write updates.publish")]
     [InlineData("tilbud", "offerings.write")]
     [InlineData("pamelding", "registrations.write")]
     [InlineData("deltakere", "registrations.read registrations.write")]
-    public async Task issues_a_narrow_key_and_shows_it_once(string purpose, string scopes)
+    public async Task issues_a_narrow_key_that_does_its_job_and_shows_it_once(string purpose, string scopes)
     {
-        using var leader = await Leader(await gateway.Centre());
+        var centre = await gateway.Centre();
+        using var leader = await Leader(centre);
         await leader.Press("Lag nøkkel", ("navn", "Vårt <program>"), ("formal", purpose));
         var program = await TakeKey(leader);
 
@@ -24,6 +25,7 @@ public class ConnectingAProgram(RunningGateway gateway)
         Assert.Equal("Vårt <program>", Assert.Single(leader.Page.QuerySelectorAll(".tasks h2")).TextContent);
         Assert.DoesNotContain(program.Key!, leader.Page.Body!.InnerHtml, StringComparison.Ordinal);
         Assert.Equal(purpose == "deltakere", leader.Text.Contains("Kan lese deltakerlister", StringComparison.Ordinal));
+        await new ProgramJobs(gateway, program, centre).Do(purpose);
     }
 
     [Fact]

@@ -20,7 +20,9 @@ internal sealed record ProgramPurpose(
     [
         new("nettsted", words => words.ToSendPosts, "mirror", "updates.write", "updates.publish", "pictures.write", "files.write"),
         new("endringer", words => words.ToHearOfChanges, "webhooks", "webhooks.read", "webhooks.write"),
-        new("aktiviteter", words => words.ToKeepActivities, "activities", "activities.write"),
+        new(
+            "aktiviteter", words => words.ToKeepActivities, "activities",
+            "activities.write", "updates.publish", "pictures.write"),
         offerings,
         new("pamelding", words => words.ToRegisterPeople, "activities", "registrations.write"),
         new("deltakere", words => words.ToReadParticipants, "activities", "registrations.write", "registrations.read"),

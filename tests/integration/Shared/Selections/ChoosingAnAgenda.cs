@@ -15,6 +15,9 @@ public sealed class ChoosingAnAgenda(RunningGateway gateway)
         Assert.Single(webmaster.Page.QuerySelectorAll("label"), it => it.TextContent == "Pårørende");
         Assert.NotNull(webmaster.Page.QuerySelector("form > fieldset [name=county][checked]"));
         Assert.Null(webmaster.Page.QuerySelector("form details[open]"));
+
+        await webmaster.Open("/del?list=all");
+        Assert.Single(webmaster.Page.QuerySelectorAll("label"), it => it.TextContent == "Pårørende");
     }
 
     [Fact]

@@ -27,6 +27,8 @@ internal sealed record WrittenItem(string List, string Id, DateOnly Day)
             "place" => part.Single().Split(',').Min(it => Since("place", it) ?? Since("county", it)),
             "from" => Day >= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
             "to" => Day <= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
+            "forWhom" when part.Contains("relatives", StringComparer.OrdinalIgnoreCase) =>
+                part.Select(it => Since(part.Key, it)).Append(Since("tag", "pårørende")).Min(),
             _ => part.Min(it => Since(part.Key, it)),
         }).Append(first).ToArray();
         return steps.Contains(null) || (IsAnyTime && !selection.Contains("anyTime")) ? null : steps.Max();

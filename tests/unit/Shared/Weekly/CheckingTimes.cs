@@ -20,6 +20,10 @@ public class CheckingTimes
     public void refuses_times_without_any_date() => Assert.Equal(
         WeeklyRefusals.NoDate with { Elements = [0] }, (valid with { From = day.AddDays(1), Until = day.AddDays(6) }).Error());
 
+    [Fact]
+    public void refuses_the_default_date_as_the_last_day() =>
+        Assert.Equal(WeeklyRefusals.NoDate with { Elements = [0] }, (valid with { Until = DateOnly.MinValue }).Error());
+
     /// <summary>The only Monday of the period is 17 May.</summary>
     [Fact]
     public void counts_no_holiday_as_a_date() => Assert.Equal(
