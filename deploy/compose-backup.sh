@@ -9,7 +9,13 @@ umask 077
 mkdir -p backups
 "${compose[@]}" exec -T database pg_dump --username postgres --format custom network >backups/part
 mv backups/part "backups/$(date +%F-%H%M%S).dump"
-# Releases before 0.4.0 do not have it.
-"${compose[@]}" cp silo-1:/home/app/data/erased.log backups/ || true
+# Either silo can have lines that the other has not copied yet. Releases before 0.4.0 do not have the file.
+for silo in silo-1 silo-2; do
+  if "${compose[@]}" cp "$silo:/home/app/data/erased.log" backups/part; then
+    touch backups/erased.log
+    LC_ALL=C sort -u -o backups/part backups/part backups/erased.log
+    mv backups/part backups/erased.log
+  fi
+done
 # Half a day short of 30, because the backup of the 30th night may end sooner than the one that it deletes.
 find backups -name '2*.dump' -mmin +$((30 * 24 * 60 - 12 * 60)) -delete

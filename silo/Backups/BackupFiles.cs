@@ -20,6 +20,7 @@ internal static class BackupFiles
     private static readonly ImmutableArray<string> harmless =
     [
         DataFiles.Anchors, DataFiles.Erased, DataFiles.Newest, DataFiles.JournalKey, DataFiles.KeysSecret, DataFiles.OperatorKey, DataFiles.Lock,
+        DataFiles.Epoch,
         DataFiles.RestoreDue, Scratch, Trial,
     ];
 

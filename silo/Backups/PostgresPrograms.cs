@@ -4,6 +4,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
 
 namespace NetworkBackend.Silo.Backups;

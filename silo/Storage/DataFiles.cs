@@ -14,6 +14,9 @@ public static class DataFiles
     /// <summary>The newest event that an earlier process knew and could not anchor.</summary>
     public const string Newest = "anchors.newest";
 
+    /// <summary>The epoch in which a silo of a cluster last ran.</summary>
+    public const string Epoch = "cluster.epoch";
+
     /// <summary>The ids of what was erased, for a restore.</summary>
     public const string Erased = "erased.log";
 
@@ -36,5 +39,6 @@ public static class DataFiles
     public const string WordPressReport = "wordpress-import.txt";
 
     /// <summary>Files that nobody else on the machine may read, besides the database.</summary>
-    public static ImmutableArray<string> Private { get; } = [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Erased, RestoreDue, WordPressReport];
+    public static ImmutableArray<string> Private { get; } =
+        [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, RestoreDue, WordPressReport];
 }

@@ -23,6 +23,7 @@ internal sealed partial class DatabaseClaim(
     private readonly CancellationTokenSource ending = new();
     private readonly string name = options.Alone ? Guid.NewGuid().ToString("N") : Sharing;
     private Task? keeping;
+    private Task? stoppingOthers;
     private string? whyLost;
 
     /// <summary>Cancelled when another process has taken the database, or it was replaced by an older copy. This process must then exit.</summary>
@@ -60,7 +61,7 @@ internal sealed partial class DatabaseClaim(
     /// </summary>
     public Task Enter() => database.Write(async session =>
     {
-        await session.Execute($"UPDATE journal_head SET holder = {name}");
+        await session.Execute($"UPDATE journal_head SET holder = {name} WHERE holder <> {CommitLoss.Holder}");
         await session.Commit();
         return true;
     });
@@ -69,8 +70,14 @@ internal sealed partial class DatabaseClaim(
     /// <exception cref="StorageException">This process has lost the database.</exception>
     public void Demand(JournalEnd end)
     {
-        if ((KnownJournal.Contradiction(end) ?? Unless(end.Holder == name)) is { } sentence)
+        if ((known.Contradiction(end) ?? Unless(end.Holder == name)) is { } sentence)
         {
+            if (end.Doubt is not null && !options.Alone)
+            {
+                // Not awaited: it needs the lock that this append holds.
+                stoppingOthers ??= Task.Run(StopOthers);
+            }
+
             Lose(sentence);
             throw Fault.Unavailable.ToException();
         }
@@ -78,12 +85,25 @@ internal sealed partial class DatabaseClaim(
 
     public async ValueTask DisposeAsync()
     {
+        await (stoppingOthers ?? Task.CompletedTask);
         await ending.CancelAsync();
         await (keeping ?? Task.CompletedTask);
         ending.Dispose();
     }
 
     private static string? Unless(bool isOurs) => isOurs ? null : Taken;
+
+    private async Task StopOthers()
+    {
+        try
+        {
+            await known.Contradiction(CancellationToken.None);
+        }
+        catch (StorageException error)
+        {
+            OthersNotStopped(error);
+        }
+    }
 
     private async Task Keep(IProcessLock held)
     {
@@ -196,6 +216,9 @@ internal sealed partial class DatabaseClaim(
 
     [LoggerMessage(LogLevel.Error, "The lock on the database could not be acquired again")]
     private partial void NotTaken(Exception error);
+
+    [LoggerMessage(LogLevel.Error, "The other silos could not be told of the lost events. The next start tells them")]
+    private partial void OthersNotStopped(Exception error);
 
     [LoggerMessage(LogLevel.Critical, "This server stops, and writes nothing more. {Sentence}")]
     private partial void Ends(string sentence);

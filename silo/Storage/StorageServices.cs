@@ -51,6 +51,8 @@ internal static class StorageServices
             .AddSingleton<UndeliveredFeedNews>()
             .AddSingleton<EarlierJointFeed>()
             .AddSingleton<Anchors>()
+            .AddSingleton<SiloEpoch>()
+            .AddSingleton<MissedErasures>()
             .AddSingleton<KnownJournal>()
             .AddSingleton<TextVerifier>()
             .AddSingleton<ChainWalk>()

@@ -11,6 +11,9 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// </summary>
 internal sealed class Anchors(StorageOptions options, IDatabase database, JournalKey key, RestoreDue due, TimeProvider clock) : IDisposable
 {
+    /// <summary>The one doubt that says nothing about the database.</summary>
+    public const string Unreadable = "a line at the end of that file is unreadable";
+
     private const int Page = 10_000;
     private readonly SemaphoreSlim writing = new(1);
     private readonly AnchorFile file = new(Path.Combine(options.DataFolder, DataFiles.Anchors));
@@ -49,7 +52,7 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
         var lines = file.Last();
         if (lines.Contains(null))
         {
-            return "a line at the end of that file is unreadable";
+            return Unreadable;
         }
 
         if (lines is not [.., { } last])

@@ -9,9 +9,20 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// outside of the database: the anchors, and the newest event that this process found at its start or recorded itself
 /// (ADR 7).
 /// </summary>
-internal sealed partial class KnownJournal(StorageOptions options, IDatabase database, Anchors anchors, ILogger<KnownJournal> log)
+internal sealed partial class KnownJournal(
+    StorageOptions options, IDatabase database, Anchors anchors, SiloEpoch siloEpoch, ILogger<KnownJournal> log)
 {
     private const string Process = "the events known to this server";
+
+    private const string AfterRestore =
+        "If an older copy was restored, start once with --restored; otherwise see docs/operate/runbook.md.";
+
+    private const string AfterRestoreElsewhere =
+        "If another silo was started with --restored, move anchors.log and anchors.newest out of this data folder "
+        + "and keep erased.log; otherwise see docs/operate/runbook.md.";
+
+    private const string InCluster =
+        "In a cluster, first join the erased.log files of all silos: see docs/operate/postgresql.md#lost-commits.";
 
     private readonly string file = Path.Combine(options.DataFolder, DataFiles.Newest);
     private readonly Lock keeping = new();
@@ -45,7 +56,12 @@ internal sealed partial class KnownJournal(StorageOptions options, IDatabase dat
     public async Task<string?> Contradiction(CancellationToken cancellation) => hasBegun ? await Contradiction(Process, newest, cancellation) : null;
 
     /// <summary>The same for the end of the log that an append has seen.</summary>
-    public static string? Contradiction(JournalEnd end) => end.Doubt is { } doubt ? Sentence(Process, doubt) : null;
+    public string? Contradiction(JournalEnd end) => end switch
+    {
+        { Doubt: { } doubt } => Sentence(Process, doubt, Remedy()),
+        { Holder: CommitLoss.Holder } => CommitLoss.Sentence,
+        _ => null,
+    };
 
     /// <summary>Writes the newest event to a file for the next start, when no anchor can be written. Does nothing if it is already there.</summary>
     public void Keep()
@@ -67,22 +83,48 @@ internal sealed partial class KnownJournal(StorageOptions options, IDatabase dat
         }
     }
 
-    private static string Sentence(string who, string doubt) =>
-        $"The database does not match {who}: {doubt}. If an older copy was restored, start once with --restored; otherwise see docs/operate/runbook.md.";
+    private static string Sentence(string who, string doubt, string remedy) =>
+        $"The database does not match {who}: {doubt}. {remedy}";
 
-    /// <summary>Uses a write transaction, because a standby does not accept one.</summary>
+    private string Remedy() => siloEpoch.Last() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
+
+    /// <summary>Also stops the other silos if events are missing.</summary>
     private async Task<string?> Contradiction(string who, KnownEvent known, CancellationToken cancellation)
     {
-        var end = await database.Write(async session => (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0]);
-        return end.Doubt is { } doubt ? Sentence(who, doubt)
-            : await anchors.Doubt(cancellation) is { } anchored ? Sentence($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored)
-            : null;
+        var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : Remedy();
+        var end = await CompareAndMark(known, lacksAnchor: false);
+        if (end.Doubt is { } doubt)
+        {
+            return Sentence(who, doubt, remedy);
+        }
+
+        if (await anchors.Doubt(cancellation) is { } anchored)
+        {
+            await CompareAndMark(known, lacksAnchor: anchored != Anchors.Unreadable);
+            return Sentence($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored, remedy);
+        }
+
+        return Contradiction(end);
     }
+
+    /// <summary>Uses a write transaction in any case, because a standby does not accept one.</summary>
+    private Task<JournalEnd> CompareAndMark(KnownEvent known, bool lacksAnchor) => database.Write(async session =>
+    {
+        var end = (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0];
+        var lacksEvents = lacksAnchor || end.Doubt is not null;
+        if (lacksEvents && siloEpoch.Last() is { } epoch)
+        {
+            await CommitLoss.Mark(session, epoch);
+        }
+
+        return end;
+    });
 
     private async Task TakeIn(CancellationToken cancellation)
     {
         newest = (await database.Read(JournalSql.Newest(), row => new KnownEvent(row.Long("position"), row.Bytes("hash")), cancellation))
             .FirstOrDefault(KnownEvent.None);
+        await siloEpoch.Store(cancellation);
         File.Delete(file);
         kept = KnownEvent.None;
         hasBegun = true;
@@ -97,7 +139,7 @@ internal sealed partial class KnownJournal(StorageOptions options, IDatabase dat
         }
         catch (FormatException error)
         {
-            throw new StartRefusedException(Sentence($"'{file}'", "the file cannot be read"), error);
+            throw new StartRefusedException(Sentence($"'{file}'", "the file cannot be read", AfterRestore), error);
         }
     }
 

@@ -9,7 +9,8 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// begin, which makes them resync (ADR 7).
 /// </summary>
 internal sealed class Restore(
-    StorageOptions options, IDatabase database, KnownJournal known, RestoreDue due, RestoreErasures erasures, RestoreRecord record, TimeProvider clock)
+    StorageOptions options, IDatabase database, DatabaseClaim claim, RestoreDue due, RestoreErasures erasures,
+    MissedErasures missed, RestoreRecord record, TimeProvider clock)
 {
     /// <inheritdoc cref="RestoreDue.DemandWhole"/>
     public void DemandWhole() => due.DemandWhole();
@@ -29,16 +30,21 @@ internal sealed class Restore(
             {
                 await record.Begin(cancellation);
             }
+            else if (await CommitLoss.IsMarked(database, cancellation))
+            {
+                throw new StartRefusedException(CommitLoss.Sentence);
+            }
 
             var epoch = await Raise();
             FailurePoint.Reach("restore-raised");
-            await known.BeginAnew(epoch, cancellation);
+            await claim.Known.BeginAnew(epoch, cancellation);
             due.Done();
         }
         else
         {
             await due.DemandBegun(cancellation);
-            await known.Begin(cancellation);
+            await missed.DemandNone(cancellation);
+            await claim.Known.Begin(cancellation);
         }
 
         await record.Load(cancellation);
@@ -62,7 +68,7 @@ internal sealed class Restore(
         var known = (await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value")))[0];
         var epoch = Math.Max(long.Parse(known, CultureInfo.InvariantCulture) + 1, clock.GetUtcNow().ToUnixTimeSeconds());
         await session.Execute($"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}");
-        await session.Execute([RestoreDue.Begun]);
+        await session.Execute([RestoreDue.Begun, CommitLoss.Accept(claim.Name)]);
         await session.Commit();
         return epoch;
     });

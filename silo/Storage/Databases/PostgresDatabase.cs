@@ -62,7 +62,16 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         try
         {
-            return held = await PostgresLock.Try(locks.Source, alone, cancellation);
+            held = await PostgresLock.Try(locks.Source, alone, cancellation);
+            if (held is not null)
+            {
+                // The lock notices a lost primary within seconds, so no request has to search for the new one.
+                locks.Follow(held.Place);
+                writers.Follow(held.Place);
+                Readers.Follow(held.Place);
+            }
+
+            return held;
         }
         catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
         {
@@ -91,10 +100,11 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     private async Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit, bool mayRetry)
     {
+        var source = writers.Source;
         PostgresSession? session = null;
         try
         {
-            await using (session = await PostgresSession.Begin(writers.Source, hasNoTimeLimit, held))
+            await using (session = await PostgresSession.Begin(source, hasNoTimeLimit, held))
             {
                 if (hasNoTimeLimit)
                 {
@@ -116,7 +126,7 @@ internal sealed partial class PostgresDatabase : IDatabase
             // After any other time-out, a second attempt would only keep all waiting writes twice as long.
             var willRetry = mayRetry && canBeRepeated && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
-            Recover(writers.Source, error);
+            Recover(source, error);
             return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
         }
     }
@@ -140,9 +150,10 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         for (var again = false; ; again = true)
         {
+            var source = Source;
             try
             {
-                await using var connection = await Source.OpenConnectionAsync(cancellation);
+                await using var connection = await source.OpenConnectionAsync(cancellation);
                 return await work(connection);
             }
             catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
@@ -150,7 +161,7 @@ internal sealed partial class PostgresDatabase : IDatabase
                 Failed(LogLevel.Error, error);
 
                 // Idle connections may be broken. A read can safely be repeated after clearing the pool.
-                if (Recover(Source, error) && !again)
+                if (Recover(source, error) && !again)
                 {
                     continue;
                 }

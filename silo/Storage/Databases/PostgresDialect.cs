@@ -15,6 +15,8 @@ internal static partial class PostgresDialect
     /// <summary>Locked by each process as long as it runs.</summary>
     public const long ProcessLock = 5_207_081_906_455_313_418;
 
+    private const int SecondsPerHost = 5;
+
     /// <summary>Settings without which a power cut could lose acknowledged data.</summary>
     public static readonly string[] MustBeOn = ["fsync", "full_page_writes", "synchronous_commit"];
 
@@ -75,7 +77,7 @@ internal static partial class PostgresDialect
         Unless(builder, "Maximum Pool Size", () => builder.MaxPoolSize = PoolSizes.Usual.Reads);
         Unless(builder, "Command Timeout", () => builder.CommandTimeout = (int)options.StatementPatience.TotalSeconds + 5);
         Unless(builder, "Keepalive", () => builder.KeepAlive = 30);
-        if (builder.Host?.Contains(',') == true)
+        if (HasSeveralHosts(builder))
         {
             // A standby would return outdated data.
             Unless(builder, "Target Session Attributes", () => builder.TargetSessionAttributes = "primary");
@@ -111,8 +113,17 @@ internal static partial class PostgresDialect
         var builder = Connection(options);
         builder.Pooling = false;
         builder.KeepAlive = 0;
+        if (HasSeveralHosts(builder))
+        {
+            // These connections search for the primary. A silent host must not hold them up, nor an outdated role.
+            Unless(builder, "Timeout", () => builder.Timeout = SecondsPerHost);
+            Unless(builder, "Host Recheck Seconds", () => builder.HostRecheckSeconds = 0);
+        }
+
         return builder;
     }
+
+    public static bool HasSeveralHosts(NpgsqlConnectionStringBuilder builder) => builder.Host?.Contains(',') == true;
 
     /// <summary>The size of the pool that the operator has chosen; null for none.</summary>
     public static int? ChosenPoolSize(StorageOptions options)

@@ -6,16 +6,26 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>An advisory lock in a session of its own. PostgreSQL releases it with the connection, which ends with the process.</summary>
 internal sealed class PostgresLock : IProcessLock
 {
+    /// <summary>At its commit, every process takes its lock again, and so checks the database.</summary>
+    public const string InterruptAll = $"NOTIFY {Channel}";
+
+    private const string Channel = "process_lock";
     private const int SecondsToAnswer = 3;
     private static readonly TimeSpan look = TimeSpan.FromSeconds(2);
 
     private readonly NpgsqlConnection connection;
+    private bool isInterrupted;
 
     private PostgresLock(NpgsqlConnection connection, int session)
     {
         this.connection = connection;
         Session = session;
+        Place = new(connection.Host!.Trim('[', ']'), connection.Port);
+        connection.Notification += (_, _) => isInterrupted = true;
     }
+
+    /// <summary>The host that granted it.</summary>
+    public PostgresPlace Place { get; }
 
     /// <summary>The server's process id of the session.</summary>
     public int Session { get; }
@@ -32,7 +42,10 @@ internal sealed class PostgresLock : IProcessLock
             command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = PostgresDialect.ProcessLock });
             if (await command.ExecuteScalarAsync(cancellation) is true)
             {
-                return new PostgresLock(connection, await PostgresInspection.SessionOf(connection, cancellation));
+                PostgresLock held = new(connection, await PostgresInspection.SessionOf(connection, cancellation));
+                await using NpgsqlCommand listen = new($"LISTEN {Channel}", connection);
+                await listen.ExecuteNonQueryAsync(cancellation);
+                return held;
             }
         }
         catch
@@ -50,7 +63,7 @@ internal sealed class PostgresLock : IProcessLock
     {
         try
         {
-            while (true)
+            while (!isInterrupted)
             {
                 await connection.WaitAsync(look, cancellation);
                 await using var command = connection.CreateCommand();

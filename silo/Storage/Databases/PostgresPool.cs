@@ -9,31 +9,54 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal sealed class PostgresPool : DbDataSource
 {
+    /// <summary>A former primary can return as a standby, which has outdated data.</summary>
+    private const string RefuseStandby = """
+        DO $$ BEGIN
+          IF pg_is_in_recovery() THEN RAISE 'this host is a standby' USING ERRCODE = 'cannot_connect_now'; END IF;
+        END $$;
+        """;
+
+    private readonly string purpose;
     private readonly NpgsqlConnectionStringBuilder target;
     private readonly string? settings;
 
-    private PostgresPool(NpgsqlConnectionStringBuilder target, string? settings)
+    /// <summary>Those of former primaries stay, because callers may still use them.</summary>
+    private readonly Dictionary<PostgresPlace, NpgsqlDataSource> byPrimary = [];
+    private NpgsqlDataSource initial;
+
+    private PostgresPool(string purpose, NpgsqlConnectionStringBuilder target, string? settings)
     {
-        (this.target, this.settings) = (target, settings);
-        Source = Build();
+        this.purpose = purpose;
+        this.target = target;
+        this.settings = settings;
+        if (target.Pooling && target.TargetSessionAttributes == "primary")
+        {
+            this.settings = RefuseStandby + settings;
+        }
+
+        initial = Build(target, purpose);
+        Source = initial;
     }
 
     public NpgsqlDataSource Source { get; private set; }
 
     public override string ConnectionString => Source.ConnectionString;
 
-    public static PostgresPool ForReads(StorageOptions options) => new(PostgresDialect.Connection(options), CommonSettings(options));
+    public static PostgresPool ForReads(StorageOptions options) =>
+        new("reads", PostgresDialect.Connection(options), CommonSettings(options));
 
     /// <summary>
     /// Statements find rows by key, and a cached plan from when a table was small must not scan it after it has grown.
     /// PostgreSQL reports a cancelled wait for a standby with a warning, which no setting may suppress.
     /// </summary>
     public static PostgresPool ForWrites(StorageOptions options) => new(
+        "writes",
         PostgresDialect.WriterConnection(options),
         $"{CommonSettings(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning");
 
     /// <summary>PostgreSQL must not close the idle session of a lock, and must release that of a lost machine within seconds.</summary>
     public static PostgresPool ForLocks(StorageOptions options) => new(
+        "locks",
         PostgresDialect.LockConnection(options),
         $"""
         {CommonSettings(options)} SET idle_session_timeout = 0;
@@ -45,7 +68,7 @@ internal sealed class PostgresPool : DbDataSource
     {
         var target = PostgresDialect.LockConnection(options);
         (target.MaxAutoPrepare, target.CommandTimeout) = (0, target.Timeout);
-        return new(target, settings: null);
+        return new("inspection", target, settings: null);
     }
 
     /// <summary>Lowers the number of connections. Call it before the pool is used.</summary>
@@ -54,10 +77,28 @@ internal sealed class PostgresPool : DbDataSource
         if (size < target.MaxPoolSize)
         {
             (target.MinPoolSize, target.MaxPoolSize) = (Math.Min(target.MinPoolSize, size), size);
-            var larger = Source;
-            Source = Build();
+            var larger = initial;
+            initial = Build(target, purpose);
+            Source = initial;
             await larger.DisposeAsync();
         }
+    }
+
+    /// <summary>Sends new connections to one of several hosts. Running work is left alone. One call at a time.</summary>
+    public void Follow(PostgresPlace primary)
+    {
+        if (!PostgresDialect.HasSeveralHosts(target))
+        {
+            return;
+        }
+
+        if (!byPrimary.TryGetValue(primary, out var source))
+        {
+            source = Build(TargetFor(primary), $"{purpose} {primary}");
+            byPrimary.Add(primary, source);
+        }
+
+        Source = source;
     }
 
     /// <summary>Gives a connection the settings of this pool. <c>RESET</c> would return to those of the database instead.</summary>
@@ -71,7 +112,11 @@ internal sealed class PostgresPool : DbDataSource
 
     protected override async ValueTask DisposeAsyncCore()
     {
-        await Source.DisposeAsync();
+        foreach (var source in byPrimary.Values.Append(initial))
+        {
+            await source.DisposeAsync();
+        }
+
         await base.DisposeAsyncCore();
     }
 
@@ -84,10 +129,31 @@ internal sealed class PostgresPool : DbDataSource
         {(options.ReadOnly ? "SET default_transaction_read_only = on;" : "")}
         """);
 
-    /// <summary>With built-in types only: loading the others would delay the first connection.</summary>
-    private NpgsqlDataSource Build()
+    private NpgsqlConnectionStringBuilder TargetFor(PostgresPlace primary)
     {
-        var builder = new NpgsqlDataSourceBuilder(target.ConnectionString).ConfigureTypeLoading(types => types.EnableTypeLoading(false));
+        NpgsqlConnectionStringBuilder narrowed = new(target.ConnectionString);
+        if (target.Pooling)
+        {
+            // The driver would try the other hosts whenever the pool is full, and wait for a silent one.
+            narrowed.Host = primary.Host;
+            narrowed.Port = primary.Port;
+            narrowed.Remove("Target Session Attributes");
+        }
+        else
+        {
+            // The lock's connection has to find the next primary, too.
+            narrowed.Host = string.Join(',', PostgresPlace.All(target).OrderBy(it => it != primary));
+        }
+
+        return narrowed;
+    }
+
+    /// <summary>With built-in types only: loading the others would delay the first connection.</summary>
+    private NpgsqlDataSource Build(NpgsqlConnectionStringBuilder connection, string name)
+    {
+        // The metrics of pools with the same name would hide each other.
+        var builder = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = name };
+        builder.ConfigureTypeLoading(types => types.EnableTypeLoading(false));
         if (settings is not null)
         {
             builder.UsePhysicalConnectionInitializer(ApplySettingsBlocking, ApplySettings);

@@ -110,7 +110,9 @@ public class AnOlderCopyInItsPlace
             await one.Append(Request("update/u:1", 0, "a", "b"));
             await one.Run("UPDATE journal_head SET position = 1");
             await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:2", 0, "c")));
-            await one.Run("UPDATE journal_head SET position = 2");
+
+            // The right one has no mark of a loss either.
+            await one.Run("UPDATE journal_head SET position = 2, holder = 'shared'");
         }
 
         Assert.True(File.Exists(Path.Combine(database.Folder, "anchors.newest")));

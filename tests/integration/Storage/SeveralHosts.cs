@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using NetworkBackend.Silo.Backups;
 using NetworkBackend.Silo.Storage.Databases;
 using Npgsql;
@@ -30,6 +31,48 @@ public class SeveralHosts
     public void may_be_a_socket_in_the_file_system(string connection, bool keeps) =>
         Assert.Equal(keeps, PostgresDialect.WriterConnection(new() { Database = connection, DataFolder = "/tmp" }).TcpKeepAlive);
 
+    [Theory]
+    [InlineData("a,b", "b", 5432, "b:5432,a:5432")]
+    [InlineData("a:1,a:2,c", "a", 2, "a:2,a:1,c:5432")]
+    [InlineData("a,[2001:db8::1]:6000", "2001:db8::1", 6000, "[2001:db8::1]:6000,a:5432")]
+    public async Task are_searched_from_the_last_primary(string hosts, string host, int port, string order)
+    {
+        await using var locks = PostgresPool.ForLocks(new() { Database = $"Host={hosts}", DataFolder = "/tmp" });
+
+        locks.Follow(new(host, port));
+
+        Assert.Equal(order, new NpgsqlConnectionStringBuilder(locks.ConnectionString).Host);
+    }
+
+    [PostgresFact]
+    public async Task have_gauges_for_each_pool()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        NpgsqlConnectionStringBuilder there = new(database.Options.Database);
+        var primary = PostgresPlace.All(there)[0];
+        there.Host = $"{primary},127.0.0.1:{Ports.Take()}";
+        await using var storage = await OpenStorage.Open(database.Options with { Database = there.ConnectionString });
+        await using var first = await storage.Database.Pool!.OpenConnectionAsync();
+        await using var second = await storage.Database.Pool.OpenConnectionAsync();
+        List<string> counts = [];
+        using MeterListener listener = new();
+        listener.InstrumentPublished = (instrument, own) =>
+        {
+            if (instrument.Name == "db.client.connection.count")
+            {
+                own.EnableMeasurementEvents(instrument);
+            }
+        };
+        listener.SetMeasurementEventCallback<int>(
+            (_, count, tags, _) => counts.Add($"{tags[0].Value}: {count} {tags[1].Value}"));
+
+        listener.Start();
+        listener.RecordObservableInstruments();
+
+        Assert.Contains($"reads {primary}: 2 used", counts);
+        Assert.Contains($"writes {primary}: 0 used", counts);
+    }
+
     /// <summary>The first of them is not there.</summary>
     [PostgresFact]
     public async Task are_tried_until_one_answers()
@@ -38,6 +81,8 @@ public class SeveralHosts
         NpgsqlConnectionStringBuilder there = new(database.Options.Database);
         there.Host = $"127.0.0.1:{Ports.Take()},{there.Host}:{there.Port}";
         await using var storage = await OpenStorage.Open(database.Options with { Database = there.ConnectionString });
+        var reached = PostgresPlace.All(new(storage.Database.Pool!.ConnectionString));
+        Assert.Equal(PostgresPlace.All(there)[1], Assert.Single(reached));
         var programs = await PostgresPrograms.Find(there.ConnectionString, 15);
         Assert.Contains("CREATE TABLE public.schema_script", await programs.Run("pg_dump", ["--schema-only"]), StringComparison.Ordinal);
     }

@@ -14,7 +14,11 @@ internal static class PostgresServer
         as() { if [ "$(id -u)" = 0 ]; then setpriv --reuid "$owner" --regid "$group" --clear-groups "$@"; else "$@"; fi; }
         owner=$(id -u postgres 2>/dev/null || id -u nobody); group=$(id -g postgres 2>/dev/null || id -g nobody)
         if [ "$(id -u)" = 0 ]; then chown "$owner:$group" "$folder"; fi
-        cd "$folder" && as "$binaries/initdb" -D "$folder/data" -A trust -U postgres -E UTF8 --locale=C -N >"$folder/initdb.log" 2>&1 || exit 1
+        cd "$folder" && if [ -n "$primary" ]; then
+          as "$binaries/pg_basebackup" -D "$folder/data" -h 127.0.0.1 -p "$primary" -U postgres -R -c fast -N
+        else
+          as "$binaries/initdb" -D "$folder/data" -A trust -U postgres -E UTF8 --locale=C -N
+        fi >"$folder/initdb.log" 2>&1 || exit 1
         as "$binaries/postgres" -D "$folder/data" -p "$port" -c listen_addresses=127.0.0.1 -c unix_socket_directories="$folder" \
           -c max_connections=300 -c autovacuum=off -c jit=off $settings >"$folder/server.log" 2>&1 </dev/null &
         read -r _
@@ -32,14 +36,15 @@ internal static class PostgresServer
             .LastOrDefault()
         : null;
 
-    /// <summary>Starts one in a folder, which it then owns and removes.</summary>
+    /// <summary>Starts one in a folder, which it then owns and removes. With a primary, it is a standby.</summary>
     /// <returns>A connection string.</returns>
-    public static async Task<string> Start(string folder, string settings = "")
+    public static async Task<string> Start(string folder, string settings = "", int? primaryPort = null)
     {
         var port = Ports.Take();
         var start = new ProcessStartInfo("/bin/sh", ["-c", Keeper]) { RedirectStandardInput = true };
         start.Environment["folder"] = folder;
         start.Environment["binaries"] = Binaries ?? throw new InvalidOperationException("there is no PostgreSQL here");
+        start.Environment["primary"] = $"{primaryPort}";
         start.Environment["settings"] = settings;
         start.Environment["port"] = port.ToString(CultureInfo.InvariantCulture);
         var keeper = Process.Start(start)!;

@@ -87,15 +87,18 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     }
 
     /// <summary>Starts one of the silos and waits until it has joined.</summary>
-    public async Task Start(int silo)
+    public Task Start(int silo) => StartWith(silo);
+
+    public async Task StartWith(int silo, params string[] switches)
     {
         var place = _places[silo];
         var server = Server.BeginOf(
             Program,
             [
-                "--data", Path.Combine(_database.Folder, $"silo-{silo}"), "--journal-key", new string('a', 64), "--database", _database.Connection,
+                "--data", FolderOf(silo), "--journal-key", new string('a', 64), "--database", _database.Connection,
                 .. HasDemo ? Array.Empty<string>() : ["--empty"], "--role", "silo", "--port", "0", "--advertise", place.Address,
                 "--silo-port", $"{place.SiloPort}", "--gateway-port", $"{place.GatewayPort}", .. Everywhere,
+                .. switches,
             ],
             new Dictionary<string, string>(secrets.Concat(Environment).Concat(Clock)),
             place.By);
@@ -117,6 +120,8 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     public async Task StartGateway(int gateway, params Place[] silos) => await BeginGateway(gateway, silos).Started(patience);
 
     public Server Gateway(int gateway) => _gateways[gateway]!;
+
+    public string FolderOf(int silo) => Path.Combine(_database.Folder, $"silo-{silo}");
 
     public Server Silo(int silo) => _silos[silo]!;
 

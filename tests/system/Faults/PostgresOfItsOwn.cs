@@ -20,9 +20,23 @@ internal sealed class PostgresOfItsOwn : IDisposable
     /// <summary>The same by its socket, which is reached by the file system and from any network.</summary>
     public string BySocket => new NpgsqlConnectionStringBuilder(Connection) { Host = _folder }.ToString();
 
+    public int Port => new NpgsqlConnectionStringBuilder(Connection).Port;
+
     private string PidFile => Path.Combine(_folder, "data", "postmaster.pid");
 
     public async Task Start() => Connection = await PostgresServer.Start(_folder);
+
+    public async Task StartAsStandbyOf(PostgresOfItsOwn primary) =>
+        Connection = await PostgresServer.Start(_folder, primaryPort: primary.Port);
+
+    /// <summary>Ends all its processes at once, without a checkpoint.</summary>
+    public Task Crash() => End("QUIT");
+
+    /// <summary>Signals the postmaster and then its children, some of which may have ended by then.</summary>
+    public Task SignalAll(string signal) => Shell($"""
+        pid=$(head -n 1 "$folder/data/postmaster.pid") && kill -{signal} "$pid" &&
+        for child in $(ps -o pid= --ppid "$pid"); do kill -{signal} "$child" || true; done
+        """);
 
     /// <summary>SIGKILL to the postmaster.</summary>
     public Task Kill() => End("KILL");
@@ -42,7 +56,7 @@ internal sealed class PostgresOfItsOwn : IDisposable
         ProcessStartInfo start = new("/bin/sh", ["-c", script]);
         start.Environment["folder"] = _folder;
         start.Environment["binaries"] = PostgresServer.Binaries;
-        start.Environment["port"] = new NpgsqlConnectionStringBuilder(Connection).Port.ToString(CultureInfo.InvariantCulture);
+        start.Environment["port"] = Port.ToString(CultureInfo.InvariantCulture);
         _again?.Dispose();
         _again = Process.Start(start)!;
         await Answers();

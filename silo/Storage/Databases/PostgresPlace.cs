@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Npgsql;
 
-namespace NetworkBackend.Silo.Backups;
+namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>One host and port of a connection string.</summary>
 internal readonly record struct PostgresPlace(string Host, int Port)
@@ -13,6 +13,9 @@ internal readonly record struct PostgresPlace(string Host, int Port)
     /// </summary>
     public static ImmutableArray<PostgresPlace> All(NpgsqlConnectionStringBuilder connection) =>
         [.. (connection.Host ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Select(it => Of(it, connection.Port))];
+
+    /// <summary>As in a list of hosts.</summary>
+    public override string ToString() => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
     private static PostgresPlace Of(string text, int usual)
     {

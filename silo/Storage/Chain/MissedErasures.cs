@@ -1,0 +1,62 @@
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage.Chain;
+
+/// <summary>Finds lines of this silo's <c>erased.log</c> that a restore on another silo did not have.</summary>
+internal sealed class MissedErasures(StorageOptions options, IDatabase database, SiloEpoch epoch)
+{
+    private const int Page = 200;
+
+    /// <exception cref="StartRefusedException">There are such lines.</exception>
+    public async Task DemandNone(CancellationToken cancellation)
+    {
+        if (!await epoch.IsOutdated(cancellation))
+        {
+            return;
+        }
+
+        var path = Path.Combine(options.DataFolder, DataFiles.Erased);
+        ErasureFile file = new(path);
+        if (await LacksErasure(file, cancellation) || await LacksRemoval(file, cancellation))
+        {
+            throw new StartRefusedException(
+                $"The restore has missed erasures or revocations that '{path}' lists, so that data is back. "
+                + "Stop all silos now, join their erased.log files and start once with --restored: "
+                + "see docs/operate/postgresql.md#lost-commits.");
+        }
+    }
+
+    private async Task<bool> LacksErasure(ErasureFile file, CancellationToken cancellation)
+    {
+        const string Select = "SELECT number, kind, owner, id FROM erasure WHERE id IN";
+        foreach (var page in file.All().Chunk(Page))
+        {
+            var rows = await database.Read(Statements.In(Select, page.Select(it => it.Id)), Erasure.Of, cancellation);
+            var numbers = rows.ToDictionary(it => (it.Kind, it.Owner, it.Id), it => it.Number);
+            if (page.Any(it => numbers.GetValueOrDefault((it.Kind, it.Owner, it.Id)) < it.Number))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private async Task<bool> LacksRemoval(ErasureFile file, CancellationToken cancellation)
+    {
+        const string Select = "SELECT number, stream, step, reversed FROM removal WHERE stream IN";
+        foreach (var page in file.Removals().Where(it => !it.IsReversed).Chunk(Page))
+        {
+            var query = Statements.In(Select, page.Select(it => it.Stream));
+            var rows = await database.Read(query, LoggedRemoval.Of, cancellation);
+            var numbers = rows.ToDictionary(it => (it.Stream, it.Step), it => it.Number);
+            if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.Step)) < it.Number))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}

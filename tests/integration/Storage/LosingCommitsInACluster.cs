@@ -1,0 +1,126 @@
+using NetworkBackend.Journals;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Chain;
+using static NetworkBackend.Tests.Storage.OpenStorage;
+
+namespace NetworkBackend.Tests.Storage;
+
+/// <summary>Of two silos, only the writer knows the event that the database loses.</summary>
+public sealed class LosingCommitsInACluster : IAsyncLifetime
+{
+    private const string LoseEvents = "DELETE FROM journal; UPDATE journal_head SET position = 0";
+    private static readonly AppendRequest lost = Request("update/u:1", 0, "a");
+    private static readonly AppendRequest later = Request("update/u:2", 0, "b");
+    private FreshDatabase _database = null!;
+
+    private StorageOptions Writer => _database.Options;
+
+    private StorageOptions Other => Writer with { DataFolder = Path.Combine(_database.Folder, "other") };
+
+    public async Task InitializeAsync() => _database = await Databases.Fresh(DatabaseKind.Postgres);
+
+    public async Task DisposeAsync() => await _database.DisposeAsync();
+
+    [PostgresTheory, InlineData(true), InlineData(false)]
+    public async Task stops_an_idle_silo_when_the_writer_appends_or_reconnects(bool appends)
+    {
+        await using var other = await Open(Other);
+        await using var writer = await Open(Writer);
+        await writer.Append(lost);
+        await writer.Run(LoseEvents);
+
+        if (appends)
+        {
+            await Assert.ThrowsAsync<StorageException>(() => writer.Append(later));
+        }
+        else
+        {
+            await writer.BreakLocks();
+        }
+
+        await AssertStops(other);
+    }
+
+    [PostgresFact]
+    public async Task stops_an_idle_silo_when_the_writer_starts_again()
+    {
+        await using var other = await Open(Other);
+        await LoseAnchoredEvent();
+
+        Assert.Contains("join the erased.log files", await Refusal(Writer), StringComparison.Ordinal);
+
+        await AssertStops(other);
+    }
+
+    [PostgresFact]
+    public async Task refuses_every_start_until_one_is_restored()
+    {
+        await LoseAnchoredEvent();
+        await Refusal(Writer);
+
+        Assert.Equal(CommitLoss.Sentence, await Refusal(Other));
+        Assert.Equal(CommitLoss.Sentence, await Refusal(Other with { Alone = true }));
+
+        await using var restored = await Open(Other with { Restored = true });
+        Assert.IsType<AppendResult.Appended>(await restored.Append(later));
+    }
+
+    [PostgresFact]
+    public async Task does_not_stop_the_recovered_cluster_for_old_anchors()
+    {
+        await LoseAnchoredEvent();
+        await using var restored = await Open(Other with { Restored = true });
+
+        Assert.Contains("move anchors.log and anchors.newest", await Refusal(Writer), StringComparison.Ordinal);
+
+        Assert.IsType<AppendResult.Appended>(await restored.Append(later));
+    }
+
+    [PostgresTheory, InlineData(DataFiles.Anchors), InlineData(DataFiles.Newest)]
+    public async Task is_not_proven_by_an_unreadable_file(string file)
+    {
+        await using var other = await Open(Other);
+        await StartAndStop(Writer);
+        await File.WriteAllTextAsync(Path.Combine(Writer.DataFolder, file), "nonsense\n");
+
+        await Refusal(Writer);
+
+        Assert.IsType<AppendResult.Appended>(await other.Append(later));
+    }
+
+    [PostgresTheory, InlineData("7 person - p1"), InlineData("7 removal key/k1 revoked taken")]
+    public async Task refuses_a_silo_until_the_restore_has_had_its_erasures(string line)
+    {
+        await StartAndStop(Writer);
+        await File.WriteAllLinesAsync(Path.Combine(Writer.DataFolder, DataFiles.Erased), [line]);
+        await StartAndStop(Other with { Restored = true });
+
+        Assert.StartsWith("The restore has missed", await Refusal(Writer), StringComparison.Ordinal);
+        Assert.StartsWith("The restore has missed", await Refusal(Writer), StringComparison.Ordinal);
+
+        await File.WriteAllLinesAsync(Path.Combine(Other.DataFolder, DataFiles.Erased), [line]);
+        await StartAndStop(Other with { Restored = true });
+        await StartAndStop(Writer);
+    }
+
+    private static async Task StartAndStop(StorageOptions silo) => await (await Open(silo)).DisposeAsync();
+
+    private static async Task<string> Refusal(StorageOptions silo) =>
+        (await Assert.ThrowsAsync<StartRefusedException>(() => StartAndStop(silo))).Message;
+
+    private static async Task AssertStops(OpenStorage silo)
+    {
+        var claim = silo.Get<DatabaseClaim>();
+        await Waiting.Until(() => claim.Lost.IsCancellationRequested);
+        Assert.Equal(CommitLoss.Sentence, claim.WhyLost);
+    }
+
+    private async Task LoseAnchoredEvent()
+    {
+        await using var writer = await Open(Writer);
+        await writer.Append(lost);
+        await writer.Get<Anchors>().Write(default);
+        await writer.Run(LoseEvents);
+    }
+}
