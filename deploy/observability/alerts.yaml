@@ -60,14 +60,24 @@ groups:
         annotations:
           summary: "More than one request in a hundred ends with a 5xx."
           runbook: docs/operate/runbook.md#requests-fail
+      # A series begins with its first request, which increase() does not see. So a new series counts in full.
       - alert: InternalErrors
-        expr: sum(increase(http_server_request_duration_seconds_count{http_response_status_code="500"}[15m])) > 0
+        expr: >-
+          sum(
+            (http_server_request_duration_seconds_count{http_response_status_code="500"}
+              unless last_over_time(http_server_request_duration_seconds_count{http_response_status_code="500"}[1d] offset 15m))
+            or increase(http_server_request_duration_seconds_count{http_response_status_code="500"}[15m])
+          ) > 0
         labels: { severity: warn }
         annotations:
           summary: "A request ended with a 500, which is always a bug."
           runbook: docs/operate/runbook.md#requests-fail
+      # An event stream is one request that is meant to last.
       - alert: SlowResponses
-        expr: histogram_quantile(0.99, sum by (le) (rate(http_server_request_duration_seconds_bucket{http_route!~"/health.*"}[5m]))) > 1
+        expr: >-
+          histogram_quantile(0.99, sum by (le) (
+            rate(http_server_request_duration_seconds_bucket{http_route!~"/health.*|.*/stream"}[5m])
+          )) > 1
         for: 10m
         labels: { severity: warn }
         annotations:
@@ -87,15 +97,8 @@ groups:
         annotations:
           summary: "Clients keep sending invalid or revoked keys."
           runbook: docs/operate/runbook.md#a-key-has-leaked
-      - alert: ThreadPoolQueue
-        expr: max by (host_name) (dotnet_thread_pool_queue_length) > 500
-        for: 5m
-        labels: { severity: warn }
-        annotations:
-          summary: "The thread pool queue of {{ $labels.host_name }} is long."
-          runbook: docs/operate/runbook.md#overload
       - alert: HighMemory
-        expr: max by (host_name) (dotnet_process_memory_working_set_bytes{network_role="api"}) > 340 * 1024 * 1024 or max by (host_name) (dotnet_process_memory_working_set_bytes{network_role!="api"}) > 680 * 1024 * 1024
+        expr: max by (host_name) (dotnet_process_memory_working_set_bytes{network_role="api"}) > 1024 * 1024 * 1024 or max by (host_name) (dotnet_process_memory_working_set_bytes{network_role!="api"}) > 680 * 1024 * 1024
         for: 10m
         labels: { severity: warn }
         annotations:
@@ -112,7 +115,16 @@ groups:
           runbook: docs/operate/runbook.md#the-database-is-slow
       # Uses the share and not the rate, because a network of this size may write only once in ten minutes.
       - alert: AllWritesFail
-        expr: sum by (host_name) (increase(network_append_duration_seconds_count{result="failed"}[15m])) > 1 unless sum by (host_name) (increase(network_append_duration_seconds_count{result="appended"}[15m])) > 0
+        expr: >-
+          sum by (host_name) (
+            (network_append_duration_seconds_count{result="failed"}
+              unless last_over_time(network_append_duration_seconds_count{result="failed"}[1d] offset 15m))
+            or increase(network_append_duration_seconds_count{result="failed"}[15m])
+          ) >= 2 unless sum by (host_name) (
+            (network_append_duration_seconds_count{result="appended"}
+              unless last_over_time(network_append_duration_seconds_count{result="appended"}[1d] offset 15m))
+            or increase(network_append_duration_seconds_count{result="appended"}[15m])
+          ) > 0
         for: 1m
         labels: { severity: page }
         annotations:
@@ -183,11 +195,14 @@ groups:
           summary: "One query in a hundred takes longer than half a second."
           runbook: docs/operate/runbook.md#the-database-is-slow
       - alert: ConnectionPoolFull
-        expr: sum by (host_name) (db_client_connection_count{db_client_connection_state="used"}) / max by (host_name) (db_client_connection_max) > 0.9
+        expr: >-
+          sum by (host_name, db_client_connection_pool_name) (
+            db_client_connection_count{db_client_connection_state="used"}
+          ) / max by (host_name, db_client_connection_pool_name) (db_client_connection_max) > 0.9
         for: 5m
         labels: { severity: warn }
         annotations:
-          summary: "{{ $labels.host_name }} has nearly all its connections to the database in use."
+          summary: "{{ $labels.host_name }} uses nearly all connections for {{ $labels.db_client_connection_pool_name }}."
           runbook: docs/operate/runbook.md#the-database-is-slow
       - alert: AnchorsDelayed
         expr: max by (host_name) (network_unanchored_age_seconds) > 300
@@ -198,13 +213,6 @@ groups:
           runbook: docs/operate/runbook.md#anchors-are-delayed
   - name: network
     rules:
-      - alert: FeedsStalled
-        expr: sum(increase(network_decisions_total{concept="update",outcome="done"}[15m])) > 20 and (sum(increase(network_decisions_total{concept="feed",outcome="done"}[15m])) or vector(0)) == 0 and max(min_over_time(network_untold_appends[5m])) > 0
-        for: 5m
-        labels: { severity: warn }
-        annotations:
-          summary: "Updates change, but no feed has for a quarter of an hour, and the outbox is not empty."
-          runbook: docs/operate/runbook.md#a-feed-is-outdated
       - alert: OutboxDelayed
         expr: max(network_untold_age_seconds) > 180
         for: 2m
@@ -219,10 +227,3 @@ groups:
         annotations:
           summary: "Changes have waited for more than three minutes to be queued for webhooks."
           runbook: docs/operate/runbook.md#webhooks-are-delayed
-      - alert: ManyClientErrors
-        expr: sum by (code) (rate(network_decisions_total{outcome="refused"}[10m])) > 5
-        for: 10m
-        labels: { severity: warn }
-        annotations:
-          summary: "More than five requests a second fail with {{ $labels.code }}."
-          runbook: docs/operate/runbook.md#many-client-errors

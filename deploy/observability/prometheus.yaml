@@ -8,4 +8,4 @@ scrape_configs:
     honor_labels: true
     static_configs:
       - targets: ["collector:9464"]
-# To send alerts, add `alerting:` with an Alertmanager. Until then, Prometheus shows them on its own page.
+# Alerts reach nobody until you add an Alertmanager: docs/operate/monitoring.md#send-alerts-to-a-person

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Deploy;
 /// <summary>An expression of PromQL, as far as it takes to see what it is about.</summary>
 internal sealed partial record Expression(string Where, string Text)
 {
-    private static readonly string[] words = ["or", "and", "unless", "bool"];
+    private static readonly string[] words = ["or", "and", "unless", "bool", "offset"];
 
     /// <summary>The series that it names, each with the labels that it chooses them by.</summary>
     public IEnumerable<(string Name, IReadOnlyList<string> Labels)> Series =>

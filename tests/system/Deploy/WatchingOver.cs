@@ -48,6 +48,18 @@ public class WatchingOver
     }
 
     [PostgresFact]
+    public async Task tests_alerts_with_series_that_the_program_sends()
+    {
+        var sent = Named(await told.Value);
+        var inputs = new DeploymentFile("observability/alerts.test.yaml").Document().Every("series")
+            .Select(it => new Expression("a case", it.ToString()))
+            .ToList();
+
+        Assert.NotEmpty(inputs);
+        Assert.All(inputs, it => Assert.True(IsTold(it, sent), it.Text));
+    }
+
+    [PostgresFact]
     public async Task shows_what_the_program_tells()
     {
         var shown = Expression.Panels().SelectMany(it => it.Series).Select(it => it.Name).ToHashSet();
