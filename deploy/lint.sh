@@ -125,19 +125,17 @@ sys.exit("\n".join("/".join(map(str, it.path)) + ": " + it.message for it in pro
 fi
 
 if tool=$(have kubectl); then
-  check "kubernetes/, by kubectl kustomize" "$tool" kustomize "$deploy/kubernetes"
+  check "kubernetes/, by kubectl kustomize" env KUBECONFIG=/dev/null "$tool" kustomize "$deploy/kubernetes"
 else
   leave "kubernetes/kustomization.yaml" "no kubectl"
 fi
 
 if tool=$(have kubeconform); then
   check "the types in kubernetes/, by kubeconform" "$tool" -strict -ignore-filename-pattern kustomization.yaml "$deploy/kubernetes"
-elif tool=$(have kubectl) && "$tool" version --request-timeout=3s >/dev/null 2>&1; then
-  check "the types in kubernetes/, by kubectl and the cluster that it knows" "$tool" apply --dry-run=server -k "$deploy/kubernetes"
 elif typing; then
   check "the types in kubernetes/, by the .NET client of Kubernetes" dotnet run --no-build "$work/types.cs" -- "$deploy"/kubernetes/[!k]*.yaml
 else
-  leave "the types in kubernetes/" "no kubeconform, no cluster that kubectl knows, and the package KubernetesClient is not available"
+  leave "the types in kubernetes/" "no kubeconform, and the package KubernetesClient is not available"
 fi
 
 collector=$(sed -n 's,.*image: *\(otel/opentelemetry-collector-contrib:[^ ]*\).*,\1,p' "$deploy/compose.yaml" | head -n 1)

@@ -1,0 +1,46 @@
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Start;
+
+namespace NetworkBackend.Tests.Documentation;
+
+/// <summary>Commands and lists of the manual that must agree with the code.</summary>
+public class TheOperatorsCommands
+{
+    [Fact]
+    public void rewrite_the_same_tables_as_the_nightly_job()
+    {
+        var command = Lines("docs/privacy/erasure.md").Single(it => it.StartsWith("VACUUM", StringComparison.Ordinal));
+
+        Assert.Equal($"VACUUM (FULL) {string.Join(", ", ErasedTables.All)};", command);
+    }
+
+    [Fact]
+    public void name_every_setting_that_stops_the_start()
+    {
+        var words = Lines("docs/operate/postgresql.md").SelectMany(it => it.Split('`'));
+
+        Assert.Empty(PostgresDialect.MustBeOn.Except(words));
+    }
+
+    [Fact]
+    public void drop_removals_only_for_releases_that_cannot_read_them()
+    {
+        var general = Lines("docs/operate/upgrade.md").TakeWhile(it => it != "### Rollback to a release before 0.6.0");
+
+        Assert.DoesNotContain(general, it => it.Contains($"/ {LoggedRemoval.Kind} /d", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void restore_into_a_folder_that_git_ignores()
+    {
+        var command = Lines("docs/operate/backup.md")
+            .Single(it => it.StartsWith("bash deploy/restore.sh --from", StringComparison.Ordinal));
+
+        Assert.Contains("--data ./data-", command, StringComparison.Ordinal);
+        Assert.Contains("/data-*/", Lines(".gitignore"));
+    }
+
+    private static IEnumerable<string> Lines(string file) =>
+        File.ReadLines(Path.Combine(Repository.Root, file)).Select(it => it.Trim());
+}
