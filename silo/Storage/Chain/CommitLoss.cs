@@ -27,7 +27,7 @@ internal static class CommitLoss
             """);
         if (marked is [> 0])
         {
-            await session.Script(PostgresLock.InterruptAll);
+            await session.InterruptOthers();
             await session.Commit();
         }
     }

@@ -103,6 +103,9 @@ internal interface ISession
     /// </summary>
     ValueTask<ImmutableArray<string>> Others();
 
+    /// <summary>At the commit, the other processes take their lock again, and so check the database.</summary>
+    ValueTask InterruptOthers() => ValueTask.CompletedTask;
+
     /// <summary>Commits the transaction durably.</summary>
     ValueTask Commit();
 

@@ -6,10 +6,9 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>An advisory lock in a session of its own. PostgreSQL releases it with the connection, which ends with the process.</summary>
 internal sealed class PostgresLock : IProcessLock
 {
-    /// <summary>At its commit, every process takes its lock again, and so checks the database.</summary>
-    public const string InterruptAll = $"NOTIFY {Channel}";
+    /// <summary>A notification here counts as a broken lock, except for the session that its payload names.</summary>
+    public const string Channel = "process_lock";
 
-    private const string Channel = "process_lock";
     private const int SecondsToAnswer = 3;
     private static readonly TimeSpan look = TimeSpan.FromSeconds(2);
 
@@ -21,7 +20,7 @@ internal sealed class PostgresLock : IProcessLock
         this.connection = connection;
         Session = session;
         Place = new(connection.Host!.Trim('[', ']'), connection.Port);
-        connection.Notification += (_, _) => isInterrupted = true;
+        connection.Notification += (_, notice) => isInterrupted |= notice.Payload != $"{session}";
     }
 
     /// <summary>The host that granted it.</summary>

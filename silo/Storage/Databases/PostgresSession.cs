@@ -99,6 +99,8 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         return running.Length > processes.Length - running.Length ? [.. running.Select(it => it.Place).Order(StringComparer.Ordinal)] : [];
     }
 
+    public ValueTask InterruptOthers() => Script($"NOTIFY {PostgresLock.Channel}, '{held?.Session}'");
+
     public async ValueTask Commit() => await Commit([]);
 
     public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
