@@ -69,6 +69,10 @@ internal sealed partial class StartupBanner(
             Database          {options.Silo.DatabaseName}
             Operator's key    {(File.Exists(started.OperatorKeyFile) ? started.OperatorKeyFile : "no longer there (--new-operator-key issues another)")}
             Demo network      {demo}
+
+            Site              {Address()}/  (in English: {Address()}/en)
+            Joint feed        {Address()}/feeds/joint.rss
+            API reference     {Address()}/docs
             """);
         if (started.DemoCodes is { } codes)
         {
@@ -84,7 +88,8 @@ internal sealed partial class StartupBanner(
 
         if (started.SignInKey is { } key)
         {
-            Console.WriteLine($"Sign in           {Address()}/logg-inn?kode={key}  (once, within a day)");
+            Console.WriteLine($"Sign in           {Address()}/logg-inn?kode={key}");
+            Console.WriteLine("                  This link works once, within a day.");
         }
     }
 

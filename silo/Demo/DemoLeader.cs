@@ -29,12 +29,20 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         }
     }
 
-    /// <summary>One sign-in code for each example centre that the person still leads, joined by dots; null if there is none.</summary>
+    /// <summary>Issues a chain of sign-in codes, one for each example centre that the person still leads.</summary>
+    /// <returns>The first code; null if there is no such centre.</returns>
     public async Task<string?> Link(CancellationToken cancellation)
     {
-        var centres = await GrantedByDemo(cancellation);
-        var codes = (await Task.WhenAll(centres.Select(it => CodeFor(it, cancellation)))).OfType<string>().ToArray();
-        return codes.Length == 0 ? null : string.Join('.', codes);
+        List<string> codes = [];
+        foreach (var centre in await GrantedByDemo(cancellation))
+        {
+            if (await CodeFor(centre, codes.LastOrDefault(), cancellation) is { } code)
+            {
+                codes.Add(code);
+            }
+        }
+
+        return codes.FirstOrDefault();
     }
 
     /// <summary>The event log says which roles the demo itself gave. No request can have such a command id: theirs are digests.</summary>
@@ -47,16 +55,25 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
     }
 
     /// <summary>Null for a closed centre, and if the key is refused because the person is no longer its leader.</summary>
-    private async Task<string?> CodeFor(OrganisationId centre, CancellationToken cancellation)
+    private async Task<string?> CodeFor(OrganisationId centre, string? previous, CancellationToken cancellation)
     {
         if (await grains.Centre(centre).IsClosed(cancellation))
         {
             return null;
         }
 
-        KeyId id = new($"key-{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 10)}");
         KeyRequest request = new(
             "Sign-in link of the demo", centre, Role.Leader, Person, [], clock.GetUtcNow().AddDays(1), KeyPurpose.SignInLink);
-        return (await grains.ApiKey(id).Issue(DemoSteps.CommandFor("link", id.Value), request, cancellation)).Value?.Secret;
+        var nonce = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 10);
+        var command = DemoSteps.CommandFor("link", nonce);
+        if (previous is null)
+        {
+            var first = await grains.ApiKey(new($"key-{nonce}")).Issue(command, request, cancellation);
+            return first.Value?.Secret;
+        }
+
+        var id = KeyId.In(SignInChain.Next(previous))!.Value;
+        var next = await grains.ApiKey(id).IssueAfter(command, request, previous, cancellation);
+        return next.Value?.Secret;
     }
 }

@@ -35,6 +35,10 @@ public sealed partial record WaitingTask(
     [Id(0)]
     public string? EnglishTitle { get; init; }
 
+    /// <summary>For an invitation to co-publish: when the update was published, or else created.</summary>
+    [Id(11)]
+    public DateTimeOffset? UpdateTime { get; init; }
+
     /// <summary>The network, for tasks about memberships.</summary>
     [Id(1)]
     public NetworkId? Network { get; init; }

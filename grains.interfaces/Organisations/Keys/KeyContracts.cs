@@ -87,6 +87,10 @@ public interface IKeyGrain : IGrainWithStringKey
     /// <summary>Issues the key. For operators, and for leaders within their own organisation and role.</summary>
     [Alias("issue")] Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation);
 
+    /// <summary>Issues the key like <see cref="Issue"/>, with the next code of a <see cref="SignInChain"/>.</summary>
+    [Alias("issue-after")]
+    Task<Outcome<KeyView>> IssueAfter(Command command, KeyRequest request, string code, CancellationToken cancellation);
+
     /// <summary>Revokes the key, effective from the next request. Idempotent.</summary>
     [Alias("revoke")] Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation);
 

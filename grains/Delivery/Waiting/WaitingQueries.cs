@@ -128,7 +128,12 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         [
             .. invitations.Select(it => Waits(
                 it.Update.Centres.Any(other => other.Id == centre && other.IsAskedAgain) ? WaitingTypes.Changed : WaitingTypes.Consent,
-                it) with { AskedBy = it.Update.Owner, Version = it.Update.Version }),
+                it) with
+            {
+                AskedBy = it.Update.Owner,
+                Version = it.Update.Version,
+                UpdateTime = it.Update.Published ?? it.Update.Created,
+            }),
             .. unread.Select(it => it.Update.Owner == centre ? Waits(WaitingTypes.Answered, it) with { Deadline = null }
                 : Waits(WaitingTypes.Corrected, it) with { Deadline = null, AskedBy = it.Update.Owner, Version = it.Update.Version }),
             .. from it in unpublished.SelectMany(it => it)

@@ -15,7 +15,8 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
 
-/// <summary>Beside the updates, because each of them asks whether its centre is closed.</summary>
+/// <summary>Holds a centre's profile and contact details, and whether it has closed down.</summary>
+/// <remarks>It runs on the silo of the updates, because each of them asks whether its centre is closed.</remarks>
 [GrainType("centre"), OnOldestSilo]
 internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, NetworkNames names, CentreOutbox outbox, TimeProvider clock)
     : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain

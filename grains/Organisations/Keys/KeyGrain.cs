@@ -23,15 +23,12 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
 {
     private KeyId Id => new(IdText);
 
-    public async Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation)
-    {
-        var facts = await Facts(request, cancellation);
-        var secret = secrets.For(Id, command.Id);
-        var outcome = await Record(
-            command, it => it.Issue(command.By, request, ApiKey.HashOf(secret), facts, clock.Now()).Unless(KeyRequestFields.All.Check(request)),
-            Labelled(request), cancellation);
-        return await Issued(outcome, secret, command, cancellation);
-    }
+    public Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation) =>
+        IssueWithSecret(command, request, secrets.For(Id, command.Id), cancellation);
+
+    public Task<Outcome<KeyView>> IssueAfter(
+        Command command, KeyRequest request, string code, CancellationToken cancellation) =>
+        IssueWithSecret(command, request, SignInChain.Next(code), cancellation);
 
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it => it.State.View(Id, null, null));
@@ -166,6 +163,19 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         }
 
         return outcome;
+    }
+
+    private async Task<Outcome<KeyView>> IssueWithSecret(
+        Command command, KeyRequest request, string secret, CancellationToken cancellation)
+    {
+        var facts = await Facts(request, cancellation);
+        var hash = ApiKey.HashOf(secret);
+        var outcome = await Record(
+            command,
+            it => it.Issue(command.By, request, hash, facts, clock.Now()).Unless(KeyRequestFields.All.Check(request)),
+            Labelled(request),
+            cancellation);
+        return await Issued(outcome, secret, command, cancellation);
     }
 
     private async Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, KeyId? first, CancellationToken cancellation)

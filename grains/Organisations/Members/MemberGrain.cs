@@ -10,6 +10,7 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Members;
 
+/// <summary>Holds the profile of an organisation that is not a centre, such as a municipality.</summary>
 [GrainType("member")]
 internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, NetworkNames names)
     : EventSourcedGrain<Member, MemberEvent>(journal), IMemberGrain

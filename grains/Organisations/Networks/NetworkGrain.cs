@@ -9,6 +9,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Networks;
 
+/// <summary>Holds a network's purpose, goals and period. Each membership has a grain of its own.</summary>
 [GrainType("network")]
 internal sealed class NetworkGrain(
     IJournal<Network, NetworkEvent> journal, NetworkNames names, FounderOutbox outbox, TimeProvider clock)

@@ -37,9 +37,9 @@ public sealed class MakingTheDemoLink
         Assert.True((await person.Grant(ByOperator("real"), new("sagatun"), Role.Leader, none)).Succeeded);
         Assert.True((await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none)).Succeeded);
         Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
-        var codes = (await silo.Get<DemoLeader>().Link(none))!.Split('.');
+        var codes = SignInChain.From((await silo.Get<DemoLeader>().Link(none))!).Take(4);
         var targets = await Task.WhenAll(codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none)));
-        Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], targets.Select(it => $"{it.Value!.Organisation}"));
+        Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune", ""], targets.Select(it => $"{it.Value?.Organisation}"));
 
         Assert.True((await person.Erase(ByOperator("erase"), none)).Succeeded);
         Assert.Null(await silo.Get<DemoLeader>().Link(none));

@@ -119,9 +119,13 @@ public sealed class TryingTheDemo : IAsyncLifetime
     private async Task PublishesTogether(Visitor newcomer)
     {
         await newcomer.Follow("Skriv en felles sak.");
+        var offered = newcomer.Page.QuerySelectorAll("input[name=spor]").Select(it => it.GetAttribute("value"));
+        Assert.Equal(["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-kommune"], offered);
         await newcomer.Press("Publiser", ("tittel-nb", "Vi prøver"), ("tekst-nb", "Sammen."), ("spor", "eksempel-midt"));
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
         await newcomer.Follow("Midt");
+        var tasks = newcomer.Page.QuerySelectorAll(".tasks h2").Select(it => it.TextContent);
+        Assert.Contains("Vi prøver", tasks.Take(2));
         await newcomer.Follow("Vi prøver");
         await newcomer.Press("Ja, vi står bak");
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vi prøver"));
@@ -148,6 +152,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
         var day = gateway.Loaded.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await newcomer.Follow("Fjell");
         await newcomer.Follow("Arranger noe sammen.");
+        Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
         await newcomer.Press(
             "Publiser, og åpne påmeldingen",
             ("tittel", "Vaffeldag"), ("fra", $"{day}T12:00"), ("til", $"{day}T14:00"), ("sted", "Fagernes"), ("spor", "eksempel-midt"));

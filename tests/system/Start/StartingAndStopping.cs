@@ -48,6 +48,14 @@ public class StartingAndStopping
         Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in ", second.Output);
         var link = new Uri(second.Line("In English")).PathAndQuery;
         Assert.Contains("Eksempelsenteret Fjell", await second.Client.GetStringAsync(link), StringComparison.Ordinal);
+        var signInLines = second.Output.Split('\n').Where(it => it.Contains("/logg-inn", StringComparison.Ordinal));
+        Assert.All(signInLines, it => Assert.InRange(it.Length, 1, 120));
+        foreach (var heading in new[] { "Site", "Joint feed", "API reference" })
+        {
+            Uri address = new(second.Line(heading).Split(' ')[0]);
+            Assert.Equal(HttpStatusCode.OK, (await second.Client.GetAsync(address.PathAndQuery)).StatusCode);
+        }
+
         Assert.StartsWith("not loaded", second.Line("Demo network"), StringComparison.Ordinal);
         Assert.Contains("\"kbt\"", await second.Client.GetStringAsync("/v1/centres?limit=100"), StringComparison.Ordinal);
     }

@@ -18,6 +18,16 @@ public class FollowingTheTour
         Assert.Equal("", await Differences(server, "tests/system/Tour/tour.md"));
     }
 
+    [Fact]
+    public async Task brings_the_joint_update_of_the_readme_into_the_feed()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
+        await using var server = await Server.On(database, "--demo-network", "--offline");
+
+        Assert.Equal("", await Differences(server, "README.md"));
+        Assert.Contains("Open day", await server.Client.GetStringAsync("/v1/feeds/joint"), StringComparison.Ordinal);
+    }
+
     /// <summary>Each page has to work for somebody who has read none of the others.</summary>
     [Fact]
     public async Task prints_what_the_other_pages_say()

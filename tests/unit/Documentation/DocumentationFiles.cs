@@ -11,6 +11,7 @@ public partial class DocumentationFiles
     private static readonly string[] sources =
         ["api", "deploy", "grains", "grains.interfaces", "lib", "silo", "tests", "web"];
     private static readonly Dictionary<string, string> pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
+        .Append(Path.Combine(Repository.Root, "CONTRIBUTING.md"))
         .Append(Path.Combine(Repository.Root, "README.md")).ToDictionary(it => it, File.ReadAllText);
 
     [Fact]

@@ -14,7 +14,7 @@ namespace NetworkBackend.Web.Desk.Demo;
 public sealed record DemoSignInModel(string Codes, ImmutableArray<OrganisationId> Centres);
 
 /// <summary>
-/// Signs in for all example centres with one button. The link has an ordinary sign-in code for each of them,
+/// Signs in for all example centres with one button. The link leads to an ordinary sign-in code for each of them,
 /// so this page gives nothing that the codes would not give one by one.
 /// </summary>
 internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -59,8 +59,10 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
     /// <summary>The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others are left out.</summary>
     private async Task<List<CentreLink>> Links(DeskRequest request, string codes, CancellationToken cancellation)
     {
+        // A link of 0.6.0 lists all its codes.
+        var candidates = codes.Contains('.') ? codes.Split('.').Distinct() : SignInChain.From(codes);
         List<CentreLink> links = [];
-        foreach (var code in codes.Split('.').Distinct().Take(MostCodes))
+        foreach (var code in candidates.Take(MostCodes))
         {
             if (KeyId.In(code) is not { } id || (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value is not { } target)
             {

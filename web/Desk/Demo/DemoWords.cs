@@ -20,9 +20,9 @@ internal static class DemoWords
         public string TryTogether => words["Noe å prøve", "Noko å prøve", "Things to try"];
         public string TryUpdate => words["Skriv en felles sak.", "Skriv ei felles sak.", "Write a joint update."];
         public string TryUpdateSteps => words[
-            "Spør et annet eksempelsenter, bytt dit og si ja nederst i lista.",
-            "Spør eit anna eksempelsenter, byt dit og sei ja nedst i lista.",
-            "Ask another example centre, switch to it and say yes at the bottom of the list."];
+            "Spør et annet eksempelsenter, bytt dit og si ja.",
+            "Spør eit anna eksempelsenter, byt dit og sei ja.",
+            "Ask another example centre, switch to it and say yes."];
         public string TryResponse => words["Signer et høringssvar.", "Signer eit høyringssvar.", "Sign a joint response."];
         public string TryResponseSteps => words[
             "Bytt senter og signer der også. Avslutt signeringen under Høringssvar hos Mjøsa.",

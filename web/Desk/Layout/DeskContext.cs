@@ -83,9 +83,16 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>For components that look up what they show, such as the picture that an unsaved form has chosen.</summary>
     internal IGrainFactory Grains { get; init; } = null!;
 
-    /// <summary>The other centres as options of a form, the regional ones first.</summary>
-    internal IEnumerable<(string Value, string Label)> OtherCentres => Site.Centres.Where(it => it.Id != Organisation)
-        .OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, NorwegianOrder.Names).Select(it => (it.Id.Value, it.Profile.Name));
+    /// <summary>True at the desk of one of the demo's examples.</summary>
+    internal bool IsExample => Organisation is { } own && Site.IsExample(own);
+
+    /// <summary>The other centres as options of a form: an example's fellow examples, then the regional ones.</summary>
+    internal IEnumerable<(string Value, string Label)> OtherCentres => Site.Centres
+        .Where(it => it.Id != Organisation)
+        .OrderByDescending(it => IsExample && Site.IsExample(it.Id))
+        .ThenBy(it => it.Profile.Kind)
+        .ThenBy(it => it.Profile.Name, NorwegianOrder.Names)
+        .Select(it => (it.Id.Value, it.Profile.Name));
 
     /// <summary>The other organisations that are no centres, as options of a form.</summary>
     internal IEnumerable<(string Value, string Label)> Partners => Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
