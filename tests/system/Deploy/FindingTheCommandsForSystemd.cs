@@ -4,10 +4,24 @@ namespace NetworkBackend.Tests.Deploy;
 public class FindingTheCommandsForSystemd
 {
     [Fact]
-    public void finds_the_installation_from_the_secrets_to_the_start()
+    public void finds_the_installation_from_the_settings_to_the_start()
     {
         Assert.StartsWith("install -d -m 700 /etc/network-backend\n", SystemdManual.Installation, StringComparison.Ordinal);
         Assert.EndsWith("\nsystemctl enable --now network-backend network-backend-backup.timer", SystemdManual.Installation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void finds_the_steps_for_postgres_in_place_of_those_for_sqlite()
+    {
+        Assert.Matches("(?s)^install -d .*openssl .*createdb .*systemctl enable", SystemdManual.InstallationOnPostgres);
+        Assert.DoesNotContain("sqlite", SystemdManual.InstallationOnPostgres, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void finds_the_first_sign_in_and_backup()
+    {
+        Assert.Contains("sign-in-link", SystemdManual.FirstSignIn, StringComparison.Ordinal);
+        Assert.Contains("--try-restore", SystemdManual.FirstBackup, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -2,14 +2,37 @@ namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The commands of docs/operate/install.md and docs/operate/backup.md, under a real systemd and behind a real nginx.</summary>
 [Trait("Size", "long")]
-public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixture<DebianMachine>
+public sealed class InstallingUnderSystemd : IAsyncLifetime
 {
     private const string Ready = "for i in $(seq 300); do curl -sf http://127.0.0.1:8080/health/ready && exit; sleep 0.2; done; journalctl -u network-backend; exit 1";
+
+    // Each test installs on a machine of its own.
+    private readonly DebianMachine machine = new();
+
+    public Task InitializeAsync() => machine.InitializeAsync();
+
+    public Task DisposeAsync() => machine.DisposeAsync();
+
+    [DebianFact]
+    public async Task reaches_the_first_sign_in_and_a_restorable_backup_on_sqlite()
+    {
+        await machine.Do(SystemdManual.Installation);
+        await machine.Do(Ready);
+
+        var link = await machine.Do($"host=nettverk.example.org\n{SystemdManual.FirstSignIn}");
+        Assert.StartsWith("https://nettverk.example.org/logg-inn?kode=rbs_", link, StringComparison.Ordinal);
+
+        await machine.Do("mv /var/lib/network-backend/operator.key /root/");
+        await machine.Do(SystemdManual.FirstBackup);
+        await machine.Do(SystemdManual.Restore);
+        await machine.Do(Ready);
+    }
 
     [DebianFact]
     public async Task serves_returns_after_a_crash_restores_a_backup_and_keeps_private_links_out_of_the_log()
     {
-        await machine.Do(SystemdManual.Installation.Replace("Password=…", "Password=hemmelig", StringComparison.Ordinal), "hemmelig\nhemmelig\n");
+        var steps = SystemdManual.InstallationOnPostgres.Replace("…", "hemmelig", StringComparison.Ordinal);
+        await machine.Do(steps, "hemmelig\nhemmelig\n");
         await machine.Do(Ready);
         Assert.StartsWith("rbs_", await machine.Do("cat /var/lib/network-backend/operator.key"), StringComparison.Ordinal);
 
@@ -44,7 +67,8 @@ public sealed class InstallingUnderSystemd(DebianMachine machine) : IClassFixtur
             """;
 
         Assert.StartsWith("200 404 200 301 ", await machine.Do(Visit), StringComparison.Ordinal);
-        var refused = await machine.Do(
+        // The refusal can cut the upload short, so curl's exit code says nothing.
+        var (_, refused) = await machine.Run(
             "head -c 3000000 /dev/zero | curl -sk --resolve nettverk.example.org:443:127.0.0.1 --data-binary @- -H 'Content-Type: application/json' https://nettverk.example.org/v1/updates");
         Assert.Contains("auth.required", refused, StringComparison.Ordinal);
         await machine.Do("systemctl stop network-backend");

@@ -104,6 +104,7 @@ public sealed class MakingARelease
     public async Task lets_the_manual_check_it_out_in_a_clone_without_tags()
     {
         var steps = string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "install.md"))
+            .SkipWhile(it => it != "## Choose a version")
             .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal)).TakeWhile(it => it.Length > 0));
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         await Run("bash", "deploy/release.sh", "0.3.0");

@@ -107,7 +107,7 @@ public class UsingAManagedDatabase
 
     private Server Begin(string database, params string[] switches)
     {
-        var documented = manual.Single(it => it.StartsWith("echo 'Host=", StringComparison.Ordinal)).Split('\'')[1];
+        var documented = manual.Single(it => it.StartsWith("echo 'Host=db.", StringComparison.Ordinal)).Split('\'')[1];
         NpgsqlConnectionStringBuilder connection = new(documented) { Host = "127.0.0.1", Port = port, Database = database };
         return Server.Begin(
             [

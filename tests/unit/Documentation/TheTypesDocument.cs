@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using NetworkBackend.Changes;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Waiting;
+using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Tests.Documentation;
 
@@ -52,8 +53,12 @@ public partial class TheTypesDocument
 
     private static IEnumerable<string> Changes() =>
         from resource in ChangedThing.All
-        let types = string.Join(' ', resource.Types.Order(StringComparer.Ordinal).Select(it => $"`{it}`"))
+        let types = string.Join(' ', TypesOf(resource).Order(StringComparer.Ordinal).Select(it => $"`{it}`"))
         select $"| `{resource.Name}`{(resource.IsPrivate ? " (webhooks only)" : "")} | `{resource.Url}` | {types} |";
+
+    /// <summary>A webhook's own messages are never in the change log, so its resource declares no types.</summary>
+    private static string[] TypesOf(ChangedThing resource) =>
+        resource.Name == "webhook" ? [WebhookMessage.TestType, WebhookResync.Type] : [.. resource.Types];
 
     private static IEnumerable<string> Tasks()
     {

@@ -23,7 +23,7 @@ public class ErasingEveryMarker
         ["regions"] = ["CentreProfile.region"],
         ["tags"] = ["ActivityProfile.tags", "OfferingFacts.tags", "UpdateContent.tags"],
         ["series keys"] = ["ActivityProfile.series"],
-        ["descriptions of hearings and networks"] =
+        ["descriptions of hearings, names and goals of networks"] =
         [
             "ConsultationProfile.title", "ConsultationProfile.issuer", "ConsultationProfile.reference", "ConsultationProfile.questions",
             "ConsultationDocument.title", "ConsultationDocument.url", "NetworkProfile.name", "NetworkProfile.goals",
