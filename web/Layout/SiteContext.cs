@@ -47,7 +47,7 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>Member organisations, by name. Centres are not included.</summary>
     public IEnumerable<(OrganisationId Id, string Name)> Partners =>
         Names.ExceptBy(Centres.Concat(ClosedCentres).Select(it => it.Id), it => it.Key).Select(it => (it.Key, it.Value))
-            .OrderBy(it => it.Value, StringComparer.CurrentCulture);
+            .OrderBy(it => it.Value, NorwegianOrder.Names);
 
     /// <summary>The telephone numbers of member organisations.</summary>
     public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } = ImmutableDictionary<OrganisationId, string?>.Empty;

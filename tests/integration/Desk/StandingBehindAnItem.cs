@@ -141,7 +141,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
         using var colleague = await Visitor.For(gateway, staffed);
         await writer.Follow("Skriv en sak");
 
-        string Label(string centre) => writer.Page.QuerySelector($"[name=spor][value='{centre}']")!.ParentElement!.TextContent;
+        string Label(string centre) => writer.Page.QuerySelector($"option[value='{centre}'], label:has(> input[value='{centre}'])")!.TextContent;
         Assert.Equal(1, writer.Text.AsSpan().Count("* Ingen der bruker skrivebordet ennå"));
         Assert.EndsWith("*", Label(empty), StringComparison.Ordinal);
         Assert.DoesNotContain("*", Label(staffed), StringComparison.Ordinal);

@@ -94,13 +94,12 @@ public partial class WorkingInABrowser
             await Page.FillAsync("[name=fra]", issuer);
             await Page.FillAsync($"[name={date.Field}]", date.Value);
             await Press(Page, "Lagre");
-            await Page.Locator("summary", new() { HasText = "Andre organisasjoner" }).ClickAsync();
             foreach (var box in await Page.Locator("[name=med][checked]:not([value=sagatun])").AllAsync())
             {
                 await box.UncheckAsync();
             }
 
-            await Page.CheckAsync("[name=med][value=napha]");
+            await Page.Pick("med", "napha");
             await Page.CheckAsync("[name=nettverk][value=knutepunkt]");
             await Press(Page, "Begynn å skrive");
             return new Uri(Page.Url).Segments[^1];
@@ -110,7 +109,7 @@ public partial class WorkingInABrowser
         {
             await Open($"/svar/{text}");
             await Page.GetByText("Disse er med").ClickAsync();
-            await Page.SelectOptionAsync("[name=ny-part]", party);
+            await Page.Pick("ny-part", party);
             await Press(Page, "Ta med");
         }
 

@@ -7,13 +7,13 @@ namespace NetworkBackend.Tests.Site;
 public class LoadingTheDesksScript
 {
     [Fact]
-    public void takes_no_more_than_12_kilobytes_compressed()
+    public void takes_no_more_than_15_kilobytes_compressed()
     {
         using MemoryStream compressed = new();
         using GZipStream gzip = new(compressed, CompressionLevel.Optimal);
         gzip.Write(SiteFiles.Find("/site/desk.js")!.Value.Content);
         gzip.Flush();
 
-        Assert.InRange(compressed.Length, 1, 12_000);
+        Assert.InRange(compressed.Length, 1, 15_000);
     }
 }

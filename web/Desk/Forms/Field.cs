@@ -24,6 +24,9 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     /// <summary>True if people wrote the values of some options, which erasure must then reach.</summary>
     public bool HasWrittenOptions { get; init; }
 
+    /// <summary>True if the options are organisations, which the <see cref="OrganisationPicker"/> shows.</summary>
+    public bool HasPicker { get; init; }
+
     /// <summary>True if it can only have fixed values.</summary>
     public bool IsChoice => !Options.IsEmpty && !HasWrittenOptions;
 
@@ -113,6 +116,16 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
 
     public static Field Select(string label, string name, IEnumerable<(string Value, string Label)> options, string? chosen = null) =>
         Radios(label, name, options, chosen ?? options.First().Value) with { Type = InputType.Select };
+
+    /// <summary>Any number of organisations. <see cref="DeskRequest.Organisations"/> reads them.</summary>
+    public static Field Organisations(
+        string label, string name, IEnumerable<(string Value, string Label)> options, params IEnumerable<string> chosen) =>
+        Checkboxes(label, name, options, chosen) with { HasPicker = true };
+
+    /// <summary>One organisation.</summary>
+    public static Field Organisation(
+        string label, string name, IEnumerable<(string Value, string Label)> options, string? chosen = null) =>
+        Select(label, name, options, chosen ?? "") with { HasPicker = true };
 
     /// <summary>Inputs that only make sense together, such as a start and an end. They are merged as one.</summary>
     public static Field Group(string label, params ImmutableArray<Field> parts) => Line(label, parts[0].Name) with { Parts = parts };

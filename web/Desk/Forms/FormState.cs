@@ -60,7 +60,7 @@ public sealed class FormState(DeskContext at, string? key, string action, Form? 
         onRegistered();
 
         var shown = ValuesOf(input);
-        var own = input.Options.IsEmpty ? shown : input.Options.Select(it => it.Value).Intersect(shown);
+        var own = input.Options.IsEmpty || input.HasPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
         if (!FormOrigin.IsBase(input.Name) && Digests.OfInput(own) != Digests.OfInput(input.Values))
         {
             fold?.Reveal();

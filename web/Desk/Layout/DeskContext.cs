@@ -97,6 +97,14 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>The other organisations that are no centres, as options of a form.</summary>
     internal IEnumerable<(string Value, string Label)> Partners => Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
 
+    /// <summary>All other organisations, as options of a form.</summary>
+    internal IEnumerable<(string Value, string Label)> OtherOrganisations => OtherCentres.Concat(Partners);
+
+    /// <summary>The ids of the other regional centres.</summary>
+    internal IEnumerable<string> OtherRegionalCentres => Site.Centres
+        .Where(it => it.Id != Organisation && it.Profile.Kind == CentreKind.Regional)
+        .Select(it => it.Id.Value);
+
     internal CentreContact? ContactOf(OrganisationId? centre) => Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
 
     /// <summary>An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.</summary>

@@ -155,9 +155,20 @@ public sealed record DeskRequest(
     public ImmutableArray<T> Choices<T>(string name, Func<T, string>? value = null) where T : struct, Enum =>
         [.. Enum.GetValues<T>().Where(it => Form[name].Contains(value?.Invoke(it) ?? it.ToString()))];
 
-    /// <summary>Returns the other centres that are ticked.</summary>
-    public ImmutableArray<OrganisationId> Centres(string name) =>
-        [.. At.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && Form[name].Contains(it.Value))];
+    /// <summary>Returns the other organisations that are ticked, centres first.</summary>
+    public ImmutableArray<OrganisationId> Organisations(string name) => Centres(name).AddRange(Members(name));
+
+    /// <summary>Returns the other centres that are ticked, one by one or as all the regional ones.</summary>
+    public ImmutableArray<OrganisationId> Centres(string name)
+    {
+        var ticked = Form[name].ToHashSet();
+        if (ticked.Contains(Forms.OrganisationChoice.AllRegional))
+        {
+            ticked.UnionWith(At.OtherRegionalCentres);
+        }
+
+        return [.. At.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && ticked.Contains(it.Value))];
+    }
 
     /// <summary>Returns the other member organisations that are ticked.</summary>
     public ImmutableArray<OrganisationId> Members(string name) =>

@@ -67,7 +67,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     public static async Task<Refusal?> InviteTicked(DeskRequest request, NetworkId network)
     {
         Refusal? refusal = null;
-        foreach (var organisation in request.Centres("hvem").AddRange(request.Members("hvem")))
+        foreach (var organisation in request.Organisations("hvem"))
         {
             // Not the caller's token: a browser that leaves must not stop the list halfway.
             var invited = await request.At.Grains.Membership(network, organisation)

@@ -16,9 +16,6 @@ internal static class UpdateForm
     /// <summary>What the writer says about a change to something that other centres have their names on.</summary>
     public const string Correction = "retting", NewContent = "nytt";
 
-    /// <summary>The value that invites all regional centres.</summary>
-    public const string AllRegional = "regionale";
-
     /// <summary>The box that keeps an update within its networks.</summary>
     public const string MembersOnly = "bare-medlemmer";
 

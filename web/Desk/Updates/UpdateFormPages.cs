@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
-using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
@@ -115,13 +114,14 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return null;
         }
 
-        var (saved, site) = ((await grains.Update(id).Get(request.By, cancellation)).Value, request.At.Site);
+        var saved = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
         var networks = await NetworkChoice.Among(request, open, saved?.Content.Networks, cancellation);
         var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", saved?.Content.Pictures ?? [], cancellation);
         var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
             .AddEach(gallery.Fields);
-        return new(id, saved, form, await grains.UpdateQueries.Unattended([.. site.Names.Keys], cancellation))
+        ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
+        return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
         {
             Networks = networks,
             Gallery = gallery,
@@ -175,8 +175,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private static UpdateChange ChangeIn(DeskRequest request, UpdateContent typed, UpdateView? saved)
     {
         var stored = saved?.Content ?? new([], [], [], []);
-        var regional = request.At.Site.Centres.Where(it => it.Profile.Kind == CentreKind.Regional && request.Form["spor"].Contains(UpdateForm.AllRegional));
-        var asked = request.Centres("spor").Concat(regional.Select(it => it.Id)).Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
+        var asked = request.Centres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
         return new(Changed(it => it.Texts), Changed(it => it.Topics), Changed(it => it.Tags), Changed(it => it.Networks), asked.Any() ? [.. asked] : null)
         {
             Pictures = Changed(it => it.Pictures),

@@ -67,6 +67,10 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         "Fikk ikke svar. Prøv igjen om litt.",
         "Fekk ikkje svar. Prøv igjen om litt.",
         "There was no response. Try again in a moment."];
+    public string ScriptFailed => this[
+        "Noe på siden virker ikke i denne nettleseren. Du kan fortsatt sende skjemaet. Se etter at alt kom med.",
+        "Noko på sida verkar ikkje i denne nettlesaren. Du kan framleis sende skjemaet. Sjå etter at alt kom med.",
+        "Something on this page does not work in this browser. You can still send the form. Check that nothing is missing."];
     public string MoreChoices => this["Flere valg", "Fleire val", "More options"];
     public string Tags => this["Emneord, så folk finner det", "Emneord, så folk finn det", "Tags, so people can find it"];
     public string OtherTags => this[

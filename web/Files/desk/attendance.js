@@ -36,7 +36,7 @@ function sendUntilArrived(form) {
   });
 }
 
-document.querySelectorAll('form[data-retry]').forEach((it) => sendUntilArrived(/** @type {HTMLFormElement} */ (it)));
+enhance('form[data-retry]', sendUntilArrived);
 
 // Finds people by name.
 document.querySelector('[data-find]')?.addEventListener('input', (event) => {

@@ -50,4 +50,4 @@ function addCopying(input) {
   });
 }
 
-document.querySelectorAll('input[data-copy]').forEach((it) => addCopying(/** @type {HTMLInputElement} */ (it)));
+enhance('input[data-copy]', addCopying);

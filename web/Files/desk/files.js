@@ -5,9 +5,7 @@
  * @param {HTMLInputElement} input
  */
 function checkSize(input) {
-  const trouble = document.createElement('p');
-  trouble.className = 'trouble';
-  trouble.setAttribute('role', 'alert');
+  const trouble = newTrouble();
   input.addEventListener('change', () => {
     trouble.remove();
     const large = [...(input.files ?? [])].find((it) => it.size > Number(input.dataset.largest));
@@ -18,7 +16,7 @@ function checkSize(input) {
   });
 }
 
-document.querySelectorAll('input[data-largest]').forEach((it) => checkSize(/** @type {HTMLInputElement} */ (it)));
+enhance('input[data-largest]', checkSize);
 
 // The files are not kept with unsaved text, but their names are, so that the form can ask for them again.
 document.addEventListener('change', (event) => {

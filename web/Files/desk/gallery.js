@@ -22,7 +22,7 @@ async function uploadPicture(file, { upload = '', unreadable, failed }) {
   body.set('nr', newNumber());
   body.set('bilde', await smaller(file, picture));
   URL.revokeObjectURL(picture.src);
-  const answer = await fetch(upload, { method: 'POST', body, signal: AbortSignal.timeout(120_000) }).catch(() => null);
+  const answer = await fetch(upload, { method: 'POST', body, signal: abortAfter(120_000) }).catch(() => null);
   const text = await answer?.text().catch(() => '');
   if (answer?.ok && text?.startsWith('pic-')) return { id: text };
   return { error: (answer?.status === 422 && text) || `${file.name}: ${failed}` };
@@ -138,4 +138,4 @@ function editGallery(gallery) {
   });
 }
 
-document.querySelectorAll('[data-upload]').forEach((it) => editGallery(/** @type {HTMLElement} */ (it)));
+enhance('[data-upload]', editGallery);

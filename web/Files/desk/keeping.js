@@ -168,7 +168,7 @@ function keepTyped(form) {
   });
 }
 
-document.querySelectorAll('form[data-keep]').forEach((it) => keepTyped(/** @type {HTMLFormElement} */ (it)));
+enhance('form[data-keep]', keepTyped);
 document.addEventListener('visibilitychange', () => document.hidden && kept.forEach((it) => it.send()));
 window.addEventListener('pagehide', () => kept.forEach((it) => it.send()));
 document.addEventListener('submit', async (event) => {

@@ -1,7 +1,7 @@
 // Shows the networks of a joint item, and ticks the national one while all invited centres belong to it.
 // Once the writer has chosen, the choice is theirs.
 
-for (const fold of document.querySelectorAll('[data-invited]')) {
+enhance('[data-invited]', (fold) => {
   const form = fold.closest('form');
   const invited = fold.getAttribute('data-invited');
   const centres = fold.getAttribute('data-centres')?.split(' ') ?? [];
@@ -25,6 +25,8 @@ for (const fold of document.querySelectorAll('[data-invited]')) {
   fold.addEventListener('input', () => {
     hasChosen = true;
   });
-  for (const box of form?.querySelectorAll(`[name="${invited}"]`) ?? []) box.addEventListener('input', suggest);
+  form?.addEventListener('input', ({ target }) => {
+    if (target instanceof HTMLInputElement && target.name === invited) suggest();
+  });
   if (fold.hasAttribute('data-fresh')) suggest();
-}
+});

@@ -53,7 +53,7 @@ function askForPasskey(form) {
 
 if (window.PublicKeyCredential) {
   document.querySelectorAll('section[data-passkey]').forEach((it) => it.removeAttribute('hidden'));
-  document.querySelectorAll('form[data-passkey]').forEach((it) => askForPasskey(/** @type {HTMLFormElement} */ (it)));
+  enhance('form[data-passkey]', askForPasskey);
   const { removed } = /** @type {HTMLElement | null} */ (document.querySelector('[data-removed]'))?.dataset ?? {};
   // The device forgets a passkey that was removed at the desk.
   if (removed) /** @type {any} */ (PublicKeyCredential).signalUnknownCredential?.({ rpId: location.hostname, credentialId: removed }).catch(() => {});

@@ -1,12 +1,5 @@
 // Prepares pictures for the upload.
 
-/** A place for an error message, which screen readers read aloud. */
-function newTrouble() {
-  const trouble = Object.assign(document.createElement('p'), { className: 'trouble' });
-  trouble.setAttribute('role', 'alert');
-  return trouble;
-}
-
 /**
  * Reads a picture; null if the browser cannot. Safari also reads HEIC, the format of iPhones.
  * @param {File} file
@@ -84,4 +77,4 @@ function preparePicture(input) {
   });
 }
 
-document.querySelectorAll('input[data-shrink]').forEach((it) => preparePicture(/** @type {HTMLInputElement} */ (it)));
+enhance('input[data-shrink]', preparePicture);

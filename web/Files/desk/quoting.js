@@ -16,4 +16,4 @@ function quoteMarked(comment) {
   });
 }
 
-document.querySelectorAll('textarea[data-quotes]').forEach((it) => quoteMarked(/** @type {HTMLTextAreaElement} */ (it)));
+enhance('textarea[data-quotes]', quoteMarked);

@@ -19,20 +19,12 @@ function insert(html) {
 }
 
 /**
- * Makes an element.
- * @template {keyof HTMLElementTagNameMap} T
- * @param {T} name
- * @param {Partial<HTMLElementTagNameMap[T]>} properties
- */
-const make = (name, properties) => Object.assign(document.createElement(name), properties);
-
-/**
  * Converts a text on the server; null without an answer.
  * @param {Record<string, string>} fields
  */
 async function convert(fields) {
   const desk = location.pathname.split('/').slice(0, 3).join('/');
-  const request = { method: 'POST', body: new URLSearchParams(fields), signal: AbortSignal.timeout(4000) };
+  const request = { method: 'POST', body: new URLSearchParams(fields), signal: abortAfter(4000) };
   const answer = await fetch(`${desk}/innliming`, request).catch(() => null);
   const isText = answer?.ok && answer.headers.get('content-type')?.startsWith('text/plain');
   return isText ? answer.text().catch(() => null) : null;
@@ -324,4 +316,4 @@ function edit(field) {
   if (!text.hidden) field.value = field.defaultValue; // what a browser puts back after a reload is not what the parts are of
 }
 
-document.querySelectorAll('textarea[data-editor]').forEach((it) => edit(/** @type {HTMLTextAreaElement} */ (it)));
+enhance('textarea[data-editor]', edit);

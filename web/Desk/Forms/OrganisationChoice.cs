@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Forms;
+
+/// <summary>An organisation in the <see cref="OrganisationPicker"/>.</summary>
+internal sealed record OrganisationChoice(string Id, string Name, bool IsRegional, bool IsUnattended)
+{
+    /// <summary>The value that stands for all other regional centres.</summary>
+    public const string AllRegional = "regionale";
+
+    private const int MostSuggestions = 8;
+
+    /// <summary>How many updates are searched for partners. Activities and joint texts are announced by updates.</summary>
+    private const int RecentUpdates = 30;
+
+    /// <summary>True if it is chosen or likely, so that nobody has to search for it.</summary>
+    public bool IsInView { get; init; }
+
+    public string Label => IsUnattended ? $"{Name} *" : Name;
+
+    /// <summary>The options of a field. They keep their order, on which the digest of unsaved input depends.</summary>
+    public static async Task<ImmutableArray<OrganisationChoice>> Load(
+        DeskContext at, Field field, IEnumerable<string?> chosen)
+    {
+        var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.Names.Keys], CancellationToken.None);
+        var marked = unattended.Select(it => it.Value).ToHashSet();
+        var regional = at.OtherRegionalCentres.ToHashSet();
+        var all = field.Options
+            .Select(it => new OrganisationChoice(it.Value, it.Label, regional.Contains(it.Value), marked.Contains(it.Value)))
+            .ToList();
+
+        var likely = MostLikelyFirst(at, all, await RecentPartners(at)).Take(MostSuggestions);
+        var inView = chosen.Concat(field.Values).Concat(likely.Select(it => it.Id)).ToHashSet();
+        return [.. all.Select(it => it with { IsInView = inView.Contains(it.Id) })];
+    }
+
+    /// <summary>False once one of them is asked, so that <see cref="AllRegional"/> asks nobody twice.</summary>
+    public static bool CanAskAllRegional(DeskContext at, Field field)
+    {
+        var regional = at.OtherRegionalCentres.ToHashSet();
+        var unasked = field.Options.Select(it => it.Value).Where(it => !field.Values.Contains(it));
+        return at is { Organisation: not null, IsExample: false } && regional.Count > 1 && regional.IsSubsetOf(unasked);
+    }
+
+    private static IEnumerable<OrganisationChoice> MostLikelyFirst(
+        DeskContext at, List<OrganisationChoice> all, List<OrganisationId> recent)
+    {
+        if (at.IsExample)
+        {
+            // Whoever tries the demo would wait in vain for an answer from the others.
+            return all.Where(it => !it.IsUnattended);
+        }
+
+        var region = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile.Region;
+        var neighbours = at.Site.Centres.Where(it => region is not null && it.Profile.Region == region);
+        var known = recent.Concat(neighbours.Select(it => it.Id));
+        return all.Where(it => it.IsRegional)
+            .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
+            .Union(all.OrderBy(it => it.IsUnattended));
+    }
+
+    /// <summary>Those with whom the organisation has published, newest first.</summary>
+    private static async Task<List<OrganisationId>> RecentPartners(DeskContext at)
+    {
+        if (at.Organisation is not { } own)
+        {
+            return [];
+        }
+
+        var filter = UpdateFilter.Published with { Centre = own };
+        var updates = await at.Grains.UpdateQueries.List(at.By, filter, before: null, RecentUpdates, CancellationToken.None);
+        return [.. updates.SelectMany(it => it.Update.Centres).Select(it => it.Id)];
+    }
+}
