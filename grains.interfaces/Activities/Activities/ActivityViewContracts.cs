@@ -141,7 +141,8 @@ public sealed partial record ActivityView(
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
     /// <summary>The partners that the public reads of.</summary>
-    public ImmutableArray<ActivityPartner> ShownPartners() => Profile.Partners.RemoveAll(it => Declined.Contains(it.Id));
+    public ImmutableArray<ActivityPartner> ShownPartners() =>
+        Profile.Partners.RemoveAll(it => Declined.Contains(it.Id));
 
     /// <summary>Centres and members, the owner first. Only <see cref="Organisers"/> can see participants.</summary>
     public ImmutableArray<CentreConsent> OrganisersAndMembers() => [.. Organisers.UnionBy(Members, it => it.Id)];

@@ -189,7 +189,8 @@ public sealed partial record OfferingCalendar(
 
 /// <summary>What a centre has coming without having said where it is, or who may come.</summary>
 [GenerateSerializer, Immutable, Alias("unclear-items")]
-public sealed partial record UnclearItems(ImmutableArray<ActivityView> Activities, ImmutableArray<OfferingView> Offerings)
+public sealed partial record UnclearItems(
+    ImmutableArray<ActivityView> Activities, ImmutableArray<OfferingView> Offerings)
 {
     /// <summary>Of each of its activities that asks people to ring first, the first such day.</summary>
     [Id(0)]

@@ -49,7 +49,9 @@ public sealed partial record Mention(string Key, OrganisationId Owner, bool IsHo
 [Alias("mentions"), GrainKey('q', "mentions")]
 public interface IMentionsGrain : IGrainWithStringKey
 {
-    /// <summary>Returns all mentions, or those in one state: unanswered first, then the latest. For its staff.</summary>
+    /// <summary>
+    /// Returns all mentions, or those in one state: unanswered first, then the latest. For its staff.
+    /// </summary>
     [Alias("list")] Task<ImmutableArray<Mention>> List(
         Caller by, OrganisationId organisation, MentionState? state, CancellationToken cancellation);
 

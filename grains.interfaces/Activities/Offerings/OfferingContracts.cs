@@ -249,7 +249,8 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Says whether it may be in a centre's house. For that centre's editors. Idempotent.</summary>
     [Alias("answer-as-host")]
-    Task<Outcome<bool>> AnswerAsHost(Command command, OrganisationId centre, bool agrees, CancellationToken cancellation);
+    Task<Outcome<bool>> AnswerAsHost(
+        Command command, OrganisationId centre, bool agrees, CancellationToken cancellation);
 
     /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
     [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);

@@ -132,12 +132,14 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("propose")] Task<Outcome<AmendmentShown>> Propose(Command command, int section, ProposedAmendment amendment, CancellationToken cancellation);
 
     /// <summary>
-    /// Accepts an amendment and merges it into the current text. If the same sentence was changed, the result is <c>amendment.collides</c> and nothing is
-    /// overwritten.
+    /// Accepts an amendment and merges it into the current text. If the same sentence was changed, the result is
+    /// <c>amendment.collides</c> and nothing is overwritten.
     /// </summary>
     [Alias("accept-amendment")] Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation);
 
-    /// <summary>The same, unless the section has changed since the version on which the caller saw the result.</summary>
+    /// <summary>
+    /// The same, unless the section has changed since the version on which the caller saw the result.
+    /// </summary>
     [Alias("accept-previewed-amendment")] Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
         Command command, int id, int? version, CancellationToken cancellation);
 

@@ -65,7 +65,8 @@ public sealed partial record WaitingTask(
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
     public string Name => Change is null ? $"{Type} {Subject}" : $"{Type} {Subject} {Change}";
 
-    private string? Subject => Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value
+    private string? Subject =>
+        Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value
         ?? Mention;
 
     /// <summary>Returns the path of its page at the desk.</summary>

@@ -166,7 +166,8 @@ public interface IMembershipGrain : IGrainWithStringKey
 /// <param name="IsMember">True if the organisation is a member now.</param>
 /// <param name="MembersPublish">True if members that are not centres may own items in it.</param>
 [GenerateSerializer, Immutable, Alias("network-standing")]
-public sealed partial record NetworkStanding(NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false)
+public sealed partial record NetworkStanding(
+    NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false)
 {
     /// <summary>True if the organisation is one of its coordinators.</summary>
     [Id(0)]
@@ -228,7 +229,9 @@ public interface INetworkQueries : IGrainWithStringKey
     /// <summary>Returns an organisation's membership in a network, or <c>membership.not_found</c>.</summary>
     [Alias("membership")] Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation);
 
-    /// <summary>The same for a caller. Only its two sides see an application or invitation that came to nothing.</summary>
+    /// <summary>
+    /// The same for a caller. Only its two sides see an application or invitation that came to nothing.
+    /// </summary>
     [Alias("membership-seen-by")] Task<Outcome<MembershipView>> MembershipSeenBy(
         Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation);
 

@@ -37,7 +37,8 @@ internal sealed partial record Activity
             ? Oslo.EndOf(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1)) : null;
 
     /// <summary>True while people arrive. Only then a link shows names.</summary>
-    public bool IsDoorOpen(DateTimeOffset now) => Halt == ActivityHalt.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorUntil <= now);
+    public bool IsDoorOpen(DateTimeOffset now) =>
+        Halt == ActivityHalt.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorUntil <= now);
 
     public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now) =>
         (ForOrganisers(by) ?? (DoorUntil <= now ? ActivityRefusals.IsOver : null)) is { } refusal ? refusal

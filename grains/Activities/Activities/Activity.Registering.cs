@@ -172,7 +172,8 @@ internal sealed partial record Activity
         (_, { State: RegistrationState.Attended } who) when DayOf(day, now) is not { } on || DaysOf(who).Contains(on) => Decision.AlreadySo,
         (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
         _ when Halt != ActivityHalt.None => ActivityRefusals.IsHalted,
-        _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) => ActivityRefusals.NotYetOver,
+        _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) =>
+            ActivityRefusals.NotYetOver,
         (_, { } who) => Recorded(SeatAllocation.Nothing(Seats).Put(who with
         {
             State = RegistrationState.Attended, OfferUntil = null, ChooseUntil = null, Cause = who.Waits ? SeatCause.CameAnyway : who.Cause,
@@ -271,7 +272,8 @@ internal sealed partial record Activity
 
     /// <summary>True from the start of the last day on, unless the activity was postponed or cancelled.</summary>
     private bool TookPlace(DateTimeOffset now) =>
-        Phase >= ActivityPhase.Held || (Halt == ActivityHalt.None && Schedule.HasBegun(now) && Schedule.NextStart(now) is null);
+        Phase >= ActivityPhase.Held
+        || (Halt == ActivityHalt.None && Schedule.HasBegun(now) && Schedule.NextStart(now) is null);
 
     /// <summary>Somebody who has attended one day of a course is still expected on the others.</summary>
     private bool IsExpected(Registration who, DateTimeOffset now) =>
@@ -295,7 +297,8 @@ internal sealed partial record Activity
     private SeatAllocator Giving(DateTimeOffset now) =>
         new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Schedule.NextStart(now)));
 
-    private DateTimeOffset ChooseBy(DateTimeOffset now) => Earlier(now.AddDays(Rules.ChoiceDays), Schedule.NextStart(now) ?? Times.Ends);
+    private DateTimeOffset ChooseBy(DateTimeOffset now) =>
+        Earlier(now.AddDays(Rules.ChoiceDays), Schedule.NextStart(now) ?? Times.Ends);
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
 

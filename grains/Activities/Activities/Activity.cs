@@ -50,7 +50,9 @@ internal sealed partial record Activity
     /// <summary>True if the owner is a member organisation.</summary>
     public bool IsOfMember { get; init; }
 
-    /// <summary>They are kept out of <see cref="Others"/>, so that no rule for organisers can show them a participant.</summary>
+    /// <summary>
+    /// They are kept out of <see cref="Others"/>, so that no rule for organisers can show them a participant.
+    /// </summary>
     public ImmutableArray<CentreConsent> InvitedMembers { get; init; } = [];
 
     /// <summary>The same with the owner, if that is a member.</summary>
@@ -241,7 +243,8 @@ internal sealed partial record Activity
                 ? [.. CountedDays.Union([it.Day])]
                 : CountedDays.Remove(it.Day),
         },
-        ClosingOverruled { GoesOn: true } it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Add(it.Closing) }),
+        ClosingOverruled { GoesOn: true } it =>
+            Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Add(it.Closing) }),
         ClosingOverruled it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Remove(it.Closing) }),
         ScheduleLost it => Revised(it.At, Doubts with { IsScheduleLost = true }),
         ScheduleConfirmed it => Revised(it.At, Doubts with { IsScheduleLost = false }),
@@ -344,7 +347,8 @@ internal sealed partial record Activity
 
     private bool Moves(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
 
-    private Activity Announced(DateTimeOffset at) => IsAnnounced || IsQuiet || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };
+    private Activity Announced(DateTimeOffset at) =>
+        IsAnnounced || IsQuiet || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };
 
     private Activity Revised(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
 

@@ -160,7 +160,8 @@ internal sealed record ActivityReshaped(
 /// <param name="At">The time of the change.</param>
 /// <param name="IsCorrection">True if only calendars need to know.</param>
 internal sealed record ScheduleChanged(
-    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At, bool IsCorrection = false) : ActivityEvent
+    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At,
+    bool IsCorrection = false) : ActivityEvent
 {
     /// <summary>True if people have to go somewhere else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -169,7 +170,8 @@ internal sealed record ScheduleChanged(
 
 /// <summary>Something differs for these participants, who get an e-mail or a call.</summary>
 internal sealed record ParticipantsNotified(
-    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason, DateTimeOffset At) : ActivityEvent
+    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason,
+    DateTimeOffset At) : ActivityEvent
 {
     /// <summary>The days that differ; null in events of releases before 0.7.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -15,7 +15,8 @@ internal sealed partial class ActivityGrain
 
         async Task<Outcome<Versioned<Activity>>> Remove()
         {
-            var outcome = await Record(command, it => it.RemoveNetwork(removal, Clock.Now()), AppendExtras.None, cancellation);
+            var outcome = await Record(
+                command, it => it.RemoveNetwork(removal, Clock.Now()), AppendExtras.None, cancellation);
             await DispatchSoon(outcome, cancellation);
             return outcome;
         }
@@ -32,7 +33,9 @@ internal sealed partial class ActivityGrain
 
     /// <summary>The networks in which the owner may begin something.</summary>
     private async Task<ImmutableArray<NetworkId>> OpenNetworks(CancellationToken cancellation) =>
-        Journal.Durable.State is { Facts: not null } activity ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation) : [];
+        Journal.Durable.State is { Facts: not null } activity
+            ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation)
+            : [];
 
     /// <summary>The hashes of the coordinators' reasons: of one network, or of all.</summary>
     private async Task<List<string>> RemovalReasons(NetworkId? network, CancellationToken cancellation)

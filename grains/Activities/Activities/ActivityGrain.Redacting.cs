@@ -10,7 +10,8 @@ namespace NetworkBackend.Activities;
 /// <summary>The erasure of earlier texts.</summary>
 internal sealed partial class ActivityGrain
 {
-    public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) => await EraseEarlier(
+    public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) =>
+        await EraseEarlier(
         command, await ChecksFor(command.By, [], cancellation),
         it => (it.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal ? refusal : Decision.AlreadySo,
         reason, cancellation);
@@ -26,7 +27,9 @@ internal sealed partial class ActivityGrain
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
             var replaced = await ErasedTexts.Replaced(Journal, events, it => it is ActivityProposed or ActivityChanged, cancellation);
-            replaced = before.Removals.IsEmpty ? replaced : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
+            replaced = before.Removals.IsEmpty
+                ? replaced
+                : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
             var (reasons, messages) = await ReasonsAndMessages(cancellation);
             var loose = await store.ReadTexts(Journal.Stream, [.. reasons.Union(messages).Where(it => it != before.ReasonHash)], cancellation);
             var extras = ErasedTexts.Of(Journal.Stream, replaced);

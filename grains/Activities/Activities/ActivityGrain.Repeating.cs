@@ -12,7 +12,8 @@ internal sealed partial class ActivityGrain
     /// <summary>The registration that somebody has who signs up now; null if they have none.</summary>
     private async Task<FirstRegistration?> FirstOf(RegistrationId made, RegistrantDetails details, CancellationToken cancellation)
     {
-        var same = (await registrants.ReachedBy(Id, details, cancellation)).Where(it => it.Registration != made && Contact.IsSamePerson(it.Details!, details));
+        var same = (await registrants.ReachedBy(Id, details, cancellation))
+            .Where(it => it.Registration != made && Contact.IsSamePerson(it.Details!, details));
         return await FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
     }
 

@@ -58,7 +58,9 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             SignUpCloses = PlannedDays.SignUpCloses(facts),
             LastStart = PlannedDays.Starts(facts).LastOrDefault(),
             History = row.TextOrNull("history") is { } history ? JournalJson.Read<CourseHistory>(history) : null,
-            Doubts = row.TextOrNull("doubts") is { } doubts ? JournalJson.Read<ActivityDoubts>(doubts) : ActivityDoubts.None,
+            Doubts = row.TextOrNull("doubts") is { } doubts
+                ? JournalJson.Read<ActivityDoubts>(doubts)
+                : ActivityDoubts.None,
             Declined = JournalJson.Read<ImmutableArray<OrganisationId>>(row.TextOrNull("declined") ?? "[]"),
         };
     }

@@ -11,7 +11,9 @@ using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Cancelled, postponed, moved and unlisted activities, organisers and partners that left, and ended seats and links.</summary>
+/// <summary>
+/// Cancelled, postponed, moved and unlisted activities, organisers and partners that left, and ended seats and links.
+/// </summary>
 internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
 {
     private const string Cancelled = "cancelled";
@@ -72,7 +74,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             DayCancelled => state.CancelDayAgain(DayOf(removal), context.Now),
             NetworkRemoved when Networks(facts).Contains(removal.Subject) =>
                 Write(facts with { Profile = facts.Profile with { Network = null } }),
-            RemovedNetworks.Step => state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
+            RemovedNetworks.Step =>
+                state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
             _ => ContactRemovals.Repeat(state, removal, context),

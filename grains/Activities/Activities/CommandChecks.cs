@@ -41,14 +41,16 @@ internal sealed record CommandChecks(
     }
 
     /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>
-    private static Decision<ActivityEvent> WithThanks(Activity activity, Decision<ActivityEvent> decision, DateTimeOffset now)
+    private static Decision<ActivityEvent> WithThanks(
+        Activity activity, Decision<ActivityEvent> decision, DateTimeOffset now)
     {
         if (activity.Phase >= ActivityPhase.Held || !decision.Events.Any(it => it is ActivityHeld))
         {
             return decision;
         }
 
-        var attended = activity.Seats.All.Values.Where(it => it is { TakesPart: true, State: RegistrationState.Attended });
+        var attended = activity.Seats.All.Values.Where(
+            it => it is { TakesPart: true, State: RegistrationState.Attended });
         var thanks = ParticipantMail.Tell(attended.Select(it => it.Id), ParticipantMail.Thanks, now);
         return decision with { Personal = [.. decision.Personal ?? [], .. thanks] };
     }

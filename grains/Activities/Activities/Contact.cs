@@ -65,7 +65,10 @@ internal static class Contact
     /// <summary>The address or number in one form, however it was typed.</summary>
     public static string Normal(RegistrantDetails details) => details.Email is { } email ? Address(email) : Digits(details.Phone ?? "");
 
-    /// <summary>Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one address are the same.</summary>
+    /// <summary>
+    /// Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one
+    /// address are the same.
+    /// </summary>
     public static bool IsSamePerson(RegistrantDetails one, RegistrantDetails other)
     {
         var (first, second) = (Words(one.Name), Words(other.Name));

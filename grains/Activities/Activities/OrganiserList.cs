@@ -32,7 +32,9 @@ internal sealed record OrganiserList(
     public ConsentState? ConsentOf(OrganisationId organisation) =>
         organisation == Owner ? ConsentState.Owner : InvitedCentres.Of(organisation) ?? InvitedMembers.Of(organisation);
 
-    /// <summary>Those that answer without an invitation. One that has said no stays, so that it can agree later.</summary>
+    /// <summary>
+    /// Those that answer without an invitation. One that has said no stays, so that it can agree later.
+    /// </summary>
     public IEnumerable<NamedOrganisation> Mentioned(OrganisationId? house, Mentions mentions)
     {
         NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
@@ -65,7 +67,9 @@ internal sealed record OrganiserList(
         _ => new OrganiserDeclined(invited),
     };
 
-    /// <summary>A member's answer, by the rules for centres. Any other organisation's decision stays as it is.</summary>
+    /// <summary>
+    /// A member's answer, by the rules for centres. Any other organisation's decision stays as it is.
+    /// </summary>
     public Decision<ActivityEvent> AsMember(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
     {
         if (InvitedMembers.Of(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
@@ -81,10 +85,13 @@ internal sealed record OrganiserList(
         };
 
         // The organisers may have removed it, so only a new invitation brings it back.
-        return InvitedMembers.Of(member) == ConsentState.Withdrawn ? ActivityRefusals.HasLeft : new MemberAnswered(member, consent, now);
+        return InvitedMembers.Of(member) == ConsentState.Withdrawn
+            ? ActivityRefusals.HasLeft
+            : new MemberAnswered(member, consent, now);
     }
 
-    public Decision<ActivityEvent> Invite(ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members)
+    public Decision<ActivityEvent> Invite(
+        ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members)
     {
         ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.Parties)];
         return added.Except(members).Any() ? MemberRefusals.NotInvitable

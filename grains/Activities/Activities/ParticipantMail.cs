@@ -52,7 +52,9 @@ internal static class ParticipantMail
             """, some.Select(it => it.Value), type, now)),
     ];
 
-    /// <summary>Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.</summary>
+    /// <summary>
+    /// Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.
+    /// </summary>
     public static ImmutableArray<Statement> Resend(RegistrationId[] signUps, DateTimeOffset now) =>
     [
         .. signUps.Select(recipient => Statement.Of(

@@ -56,7 +56,8 @@ internal sealed record Schedule(
 
         var profile = Facts.Profile;
         var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
-        var held = HeldDays(at).Where(it => it.Ends <= at).Select(it => new HeldDay(it.Starts, heldAs, profile.Place, profile.Location));
+        var held = HeldDays(at).Where(it => it.Ends <= at)
+            .Select(it => new HeldDay(it.Starts, heldAs, profile.Place, profile.Location));
 
         var droppedFirstDay = History?.DroppedFirstDay;
         if (days.Count > 0 && days.Count < Meetings.Length && Meetings.Skip(1).Any(it => it.Day == days.Min()))
@@ -147,7 +148,9 @@ internal sealed record Schedule(
     public bool IsMovedFrom(Schedule earlier) =>
         Times.Period != earlier.Times.Period || Meetings.Except(earlier.Meetings).Any();
 
-    /// <summary>The days that have begun, of a course under way. Days that passed while it was postponed were not held.</summary>
+    /// <summary>
+    /// The days that have begun, of a course under way. Days that passed while it was postponed were not held.
+    /// </summary>
     private ImmutableArray<ActivityDay> HeldDays(DateTimeOffset now)
     {
         if (IsHalted)
@@ -164,7 +167,8 @@ internal sealed record Schedule(
 
     private static IEnumerable<ShownSession> Moved(
         IEnumerable<ShownSession> sessions, DateTimeOffset from, DateTimeOffset to) =>
-        sessions.Select(it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) });
+        sessions.Select(
+            it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) });
 
     /// <summary>
     /// A course's days come from its programme, so that has to follow a new end.
@@ -255,7 +259,8 @@ internal sealed record Schedule(
     private IEnumerable<ShownSession> SessionsOf(ActivityDay day, DateTimeOffset? movedTo)
     {
         var first = Times.Starts!.Value;
-        var sessions = Facts.Programme.Where(it => PlannedDays.Of(it.Starts, first) == PlannedDays.Of(day.Starts, first));
+        var sessions = Facts.Programme.Where(
+            it => PlannedDays.Of(it.Starts, first) == PlannedDays.Of(day.Starts, first));
         return movedTo is { } to ? Moved(sessions, day.Starts, to) : sessions;
     }
 

@@ -79,7 +79,8 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
 
         var now = clock.GetUtcNow();
         var sources = await copy.Current(cancellation);
-        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed).ToArray();
+        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed)
+            .ToArray();
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
         var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)

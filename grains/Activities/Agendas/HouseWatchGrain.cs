@@ -9,7 +9,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Agendas;
 
 /// <summary>
-/// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore is no change.
+/// Compares houses, names and offerings with what it last passed on. That is stored with all other data, so a restore
+/// is no change.
 /// Reentrant, so that a request to look never waits for a pass. Only one pass runs at a time.
 /// </summary>
 [GrainType("house-watch"), Reentrant]

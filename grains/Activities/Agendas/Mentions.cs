@@ -25,7 +25,8 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         Removal.OfList(Step, after.Declined, before.Declined);
 
     /// <summary>Who has to hear of a change.</summary>
-    public ImmutableArray<OrganisationId> ToTell(IEnumerable<NamedOrganisation> before, IEnumerable<NamedOrganisation> after) =>
+    public ImmutableArray<OrganisationId> ToTell(
+        IEnumerable<NamedOrganisation> before, IEnumerable<NamedOrganisation> after) =>
         [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
     public Mentions Told(IEnumerable<OrganisationId> named) => this with { Unanswered = [.. Unanswered.Union(named)] };

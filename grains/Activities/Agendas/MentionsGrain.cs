@@ -18,10 +18,16 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
     public async Task<ImmutableArray<Mention>> List(
         Caller by, OrganisationId organisation, MentionState? state, CancellationToken cancellation)
     {
-        List<Mention> mentions = [];
-        foreach (var (item, mention) in by.MayReadFor(organisation) ? await Read(organisation, state, cancellation) : [])
+        if (!by.MayReadFor(organisation))
         {
-            mentions.Add(OfferingId.TryFrom(item, out var id) ? await WithOffering(mention, id, cancellation) : mention);
+            return [];
+        }
+
+        List<Mention> mentions = [];
+        foreach (var (item, mention) in await Read(organisation, state, cancellation))
+        {
+            mentions.Add(
+                OfferingId.TryFrom(item, out var id) ? await WithOffering(mention, id, cancellation) : mention);
         }
 
         return
@@ -47,7 +53,8 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
 
         if (OfferingId.TryFrom(item, out var offering))
         {
-            return (await GrainFactory.Offering(offering).AnswerAsHost(command, organisation, agrees, cancellation)).Refusal;
+            var outcome = await GrainFactory.Offering(offering).AnswerAsHost(command, organisation, agrees, cancellation);
+            return outcome.Refusal;
         }
 
         // People read their own acts in the audit log, with the activity's id. That id is an unlisted activity's link.
@@ -81,12 +88,16 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
 
         var facts = JournalJson.Read<ActivityFacts>(json);
         mention = mention with { Starts = facts.Times.Starts };
-        return facts.IsUnlisted ? mention : mention with { Title = facts.Profile.Title, Activity = new ActivityId(item) };
+        return facts.IsUnlisted
+            ? mention
+            : mention with { Title = facts.Profile.Title, Activity = new ActivityId(item) };
     }
 
     private async Task<Mention> WithOffering(Mention mention, OfferingId id, CancellationToken cancellation)
     {
         var offering = (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Value;
-        return offering is { Facts.Texts: [var text, ..] } ? mention with { Title = text.Title, Offering = id } : mention;
+        return offering is { Facts.Texts: [var text, ..] }
+            ? mention with { Title = text.Title, Offering = id }
+            : mention;
     }
 }

@@ -8,7 +8,8 @@ namespace NetworkBackend.Agendas;
 /// <param name="Dates">The dates by which people knew them, and those of additional days, in order.</param>
 /// <param name="NewStarts">When the moved and the additional days begin.</param>
 /// <param name="AreAll">True if no coming day is as it was.</param>
-internal sealed record ChangedDays(ImmutableArray<DateOnly> Dates, ImmutableArray<DateTimeOffset> NewStarts, bool AreAll);
+internal sealed record ChangedDays(
+    ImmutableArray<DateOnly> Dates, ImmutableArray<DateTimeOffset> NewStarts, bool AreAll);
 
 /// <summary>What a change does to the coming days of an activity.</summary>
 internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays Days)

@@ -20,7 +20,9 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
 {
     public const string Centre = "centre", Offering = "offering", Member = "member";
 
-    /// <summary>The resource of a row with an organisation's version, and a digest of its name, which staff may erase.</summary>
+    /// <summary>
+    /// The resource of a row with an organisation's version, and a digest of its name, which staff may erase.
+    /// </summary>
     public const string Name = "name";
 
     /// <summary>The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new spelling.</summary>

@@ -187,7 +187,9 @@ internal sealed partial record Offering
             return IsSeenBy(by) ? OfferingRefusals.NotTheHost : OfferingRefusals.NotFound;
         }
 
-        return Mentions.HasAnswered(centre, agrees) ? Decision.AlreadySo : new OfferingHostAnswered(centre, agrees, now);
+        return Mentions.HasAnswered(centre, agrees)
+            ? Decision.AlreadySo
+            : new OfferingHostAnswered(centre, agrees, now);
     }
 
     /// <summary>Tells a centre whose house a decision makes public.</summary>

@@ -117,9 +117,11 @@ internal sealed partial class OfferingGrain(
         await Current(cancellation) is { } it && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
             ? await View(it, by, cancellation) : OfferingRefusals.NotFound;
 
-    public async Task<Outcome<bool>> AnswerAsHost(Command command, OrganisationId centre, bool agrees, CancellationToken cancellation)
+    public async Task<Outcome<bool>> AnswerAsHost(
+        Command command, OrganisationId centre, bool agrees, CancellationToken cancellation)
     {
-        var outcome = await Record(command, it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()), cancellation);
+        var outcome = await Record(
+            command, it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()), cancellation);
         return outcome.Select(_ => agrees);
     }
 
@@ -192,7 +194,8 @@ internal sealed partial class OfferingGrain(
     {
         var (hashed, texts) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts));
         AppendExtras extras = AppendExtras.None with { Texts = texts, Personal = [EraseOthers(texts.Select(it => it.Hash))] };
-        return await (await Record(command, it => it.WithNotice(decide(it, hashed)), extras, cancellation)).Then(it => View(it, command.By, cancellation));
+        var outcome = await Record(command, it => it.WithNotice(decide(it, hashed)), extras, cancellation);
+        return await outcome.Then(it => View(it, command.By, cancellation));
     }
 
     private async Task<Outcome<OfferingView>> Record(Command command, Func<Offering, Decision<OfferingEvent>> decide, CancellationToken cancellation) =>

@@ -21,7 +21,9 @@ internal sealed partial record Consultation
 
     /// <param name="by">The caller.</param>
     /// <param name="redaction">The request.</param>
-    /// <param name="texts">The hashes of all texts that it concerns. For the headline, that is the submitted file.</param>
+    /// <param name="texts">
+    /// The hashes of all texts that it concerns. For the headline, that is the submitted file.
+    /// </param>
     public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts) =>
         Response.CannotRedact(by) switch
         {
@@ -32,7 +34,9 @@ internal sealed partial record Consultation
             _ => EraseTitle(texts.RemoveAll(Response.Redacted.Contains), redaction.Reason),
         };
 
-    /// <summary>A restore can repeat this on an op-ed that is not printed yet, which then needs a new headline.</summary>
+    /// <summary>
+    /// A restore can repeat this on an op-ed that is not printed yet, which then needs a new headline.
+    /// </summary>
     public Decision<ConsultationEvent> EraseTitle(ImmutableArray<string> texts, string reason)
     {
         if (IsTitleErased)
@@ -45,7 +49,9 @@ internal sealed partial record Consultation
             new ResponseRedacted(ResponsePart.Title, Number: null, Version: null, Centre: null, texts, reason));
     }
 
-    /// <summary>An event of its own, so that the changes that earlier releases recorded leave their verdicts valid.</summary>
+    /// <summary>
+    /// An event of its own, so that the changes that earlier releases recorded leave their verdicts valid.
+    /// </summary>
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
         var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer;

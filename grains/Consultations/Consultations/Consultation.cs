@@ -129,7 +129,9 @@ internal sealed partial record Consultation
         _ => new ConsultationClosed(false),
     };
 
-    /// <summary>It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.</summary>
+    /// <summary>
+    /// It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.
+    /// </summary>
     public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) => ForItself(by) switch
     {
         { } refusal => refusal,

@@ -113,8 +113,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     public ConsultationEvent Shown(ConsultationEvent change) => change switch
     {
         VerdictGiven { Verdict: var it } => new VerdictGiven(it with { Verdict = Verdict.None, Except = [], TextHash = null, Read = [], Findings = [] }),
-        ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it => it with { Profile = it.Profile with { Title = "" } },
-        ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it => it with { Profile = it.Profile with { Title = "" } },
+        ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it =>
+            it with { Profile = it.Profile with { Title = "" } },
+        ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it =>
+            it with { Profile = it.Profile with { Title = "" } },
         FindingConfirmed => new FindingConfirmed(default),
         CentresReminded it => it with { Centres = [] },
         _ => change,

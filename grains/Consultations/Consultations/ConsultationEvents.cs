@@ -54,7 +54,9 @@ internal sealed record ConsultationDiscovered(
 internal sealed record ConsultationChanged(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule, bool LeftToOperator = false)
     : ConsultationEvent;
 
-/// <summary>An op-ed got another headline or newspaper, so the verdicts that were given until now no longer count.</summary>
+/// <summary>
+/// An op-ed got another headline or newspaper, so the verdicts that were given until now no longer count.
+/// </summary>
 internal sealed record HeadlineChanged : ConsultationEvent;
 
 internal sealed record ConsultationOpened : ConsultationEvent;

@@ -40,7 +40,8 @@ internal sealed partial class ConsultationGrain(
         var coordinates = await Coordinates(command.By, cancellation);
         var foreign = await CheckNetwork(change.Network, command.By, cancellation);
         var outcome = await Hearing(
-            command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign), cancellation);
+            command, it => it.Change(command.By, basedOn, change, Clock.Now(), coordinates).Unless(foreign),
+            cancellation);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome;
     }
@@ -54,7 +55,8 @@ internal sealed partial class ConsultationGrain(
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) => Hearing(command, it => it.Close(command.By), cancellation);
 
-    public Task<Outcome<ConsultationView>> SetCancelled(Command command, bool isCancelled, CancellationToken cancellation) =>
+    public Task<Outcome<ConsultationView>> SetCancelled(
+        Command command, bool isCancelled, CancellationToken cancellation) =>
         Hearing(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
 
     public Task<Outcome<ConsultationView>> Decline(Command command, OrganisationId centre, CancellationToken cancellation) =>
@@ -194,7 +196,8 @@ internal sealed partial class ConsultationGrain(
         return await Answer(
                 command,
                 it => it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                    .Unless(GivenVerdictFields.All.Check(verdict) ?? it.CheckHeadline(verdict)).UnlessClosed(closed, _ => closed),
+                    .Unless(GivenVerdictFields.All.Check(verdict) ?? it.CheckHeadline(verdict))
+                        .UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = stored }, cancellation);
     }
 

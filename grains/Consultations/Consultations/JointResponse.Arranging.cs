@@ -48,7 +48,8 @@ internal sealed partial record JointResponse
         _ =>
         [
             .. given.LapsedOn(Parts),
-            .. given.Read.Select(it => it.Number).Union(given.Except).Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
+            .. given.Read.Select(it => it.Number).Union(given.Except)
+                .Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
         ],
     };
 

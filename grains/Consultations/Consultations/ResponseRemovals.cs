@@ -28,7 +28,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
                 .SelectMany(it => Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])),
             .. change.Events.OfType<PartyLeft>().Select(it => new Removal(PartyGone, it.Party.Value)),
             .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
-            .. change.Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title }).Select(_ => new Removal(TitleErased)),
+            .. change.Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title })
+                .Select(_ => new Removal(TitleErased)),
             .. RemovedNetworks.Steps(change.Before.RemovedFrom, change.After.RemovedFrom),
             .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
         ];

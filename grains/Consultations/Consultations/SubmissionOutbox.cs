@@ -47,7 +47,8 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     private Func<long, string, Task> DeliveryFor(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal) =>
-        (version, message) => Deliver(id, journal.Durable.State, version, JournalJson.Read<AnnounceSubmission>(message));
+        (version, message) =>
+            Deliver(id, journal.Durable.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
     private static SourceLabels LabelsOf(Consultation text) =>
         new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);

@@ -46,7 +46,8 @@ internal static class MailText
             "Se hva som er endret i aktiviteten: ",
             "Sjå kva som er endra i aktiviteten: ",
             "See what has changed in the activity: "],
-        WaitingTypes.NamedPartner => say["Dere står som partner: ", "De står som partnar: ", "You are named as a partner: "],
+        WaitingTypes.NamedPartner =>
+            say["Dere står som partner: ", "De står som partnar: ", "You are named as a partner: "],
         WaitingTypes.NamedHost => say["Skal være hos dere: ", "Skal vere hos dykk: ", "Planned at your centre: "],
         WaitingTypes.RingFirst => say["Velg et annet sted: ", "Vel ein annan stad: ", "Choose another place: "],
         _ => "",

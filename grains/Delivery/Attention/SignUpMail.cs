@@ -17,7 +17,9 @@ internal static class SignUpMail
     /// <summary>The type of the message that a sign-up has ended.</summary>
     public const string Cancelled = "registration.cancelled";
 
-    /// <summary>Takes its place if the same person has another sign-up with the same mailbox, and is about that.</summary>
+    /// <summary>
+    /// Takes its place if the same person has another sign-up with the same mailbox, and is about that.
+    /// </summary>
     public const string DuplicateEnded = "registration.duplicate_ended";
 
     private const string Seated = "registration.seated";
@@ -90,7 +92,8 @@ internal static class SignUpMail
     }
 
     /// <summary>The paragraph with the link of a further sign-up of the same mailbox.</summary>
-    public static string FurtherLink(string site, ActivityId activity, string code, RegistrationState state, Phrases say)
+    public static string FurtherLink(
+        string site, ActivityId activity, string code, RegistrationState state, Phrases say)
     {
         var label = state == RegistrationState.Cancelled
             ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]

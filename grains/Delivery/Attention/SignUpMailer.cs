@@ -111,7 +111,8 @@ internal sealed class SignUpMailer(
         }
 
         var (untold, told) = await Untold(mail, cancellation);
-        var (subject, text) = await Compose(mail.Type, schedule with { Untold = untold }, signUp, message, cancellation);
+        var (subject, text) = await Compose(
+            mail.Type, schedule with { Untold = untold }, signUp, message, cancellation);
 
         // With each message comes the private link, which is what the first one is for.
         var confirmed = Statement.Of(
@@ -140,7 +141,8 @@ internal sealed class SignUpMailer(
             }
         }
 
-        var (subject, text) = SignUpMail.Of(type, schedule, signUp.Registration, signUp.Code, post.Site, message, who.Language);
+        var (subject, text) = SignUpMail.Of(
+            type, schedule, signUp.Registration, signUp.Code, post.Site, message, who.Language);
         var further = type == ParticipantMail.LostLink ? await OthersOfMailbox(activity.Id, who, cancellation) : [];
         var links =
             from other in further
@@ -150,7 +152,8 @@ internal sealed class SignUpMailer(
         return (subject, text + string.Concat(links));
     }
 
-    private async Task<List<MailedSignUp>> OthersOfMailbox(ActivityId activity, Registrant who, CancellationToken cancellation)
+    private async Task<List<MailedSignUp>> OthersOfMailbox(
+        ActivityId activity, Registrant who, CancellationToken cancellation)
     {
         List<MailedSignUp> others = [];
         foreach (var other in await registrants.ReachedBy(activity, who.Details!, cancellation))
@@ -178,9 +181,11 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>
-    /// All changes that a message stands for, because a later one replaces it in the queue, and what marks them as told.
+    /// All changes that a message stands for, because a later one replaces it in the queue, and what marks them as
+    /// told.
     /// </summary>
-    private async Task<(ScheduleDifference Untold, Statement[] Told)> Untold(QueuedMail mail, CancellationToken cancellation)
+    private async Task<(ScheduleDifference Untold, Statement[] Told)> Untold(
+        QueuedMail mail, CancellationToken cancellation)
     {
         var notices = mail.Type != ParticipantMail.Reshaped ? [] : await readModel.Query(
             $"""

@@ -79,7 +79,8 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
                 tasks.AddRange(waiting.Steps.Select(
-                    it => new WaitingTask(it.Type, profile.Title, profile.IsCancelled ? null : it.Until, Consultation: id)
+                    it => new WaitingTask(
+                        it.Type, profile.Title, profile.IsCancelled ? null : it.Until, Consultation: id)
                         { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind, Change = it.Change }));
             }
         }
@@ -239,7 +240,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     private async Task<IEnumerable<WaitingTask>> Hours(OrganisationId centre, CancellationToken cancellation) =>
         (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.Of(hours) : [];
 
-    /// <summary>What nobody has checked for long, until the day on which it leaves the lists, and what has no house.</summary>
+    /// <summary>
+    /// What nobody has checked for long, until the day on which it leaves the lists, and what has no house.
+    /// </summary>
     private async Task<IEnumerable<WaitingTask>> Offerings(Caller staff, OrganisationId centre, CancellationToken cancellation)
     {
         var today = Oslo.DayOf(clock.GetUtcNow());

@@ -37,7 +37,8 @@ internal sealed class AnnouncementDecision(
     public ImmutableArray<StoredText> TextsOf(Update after)
     {
         ImmutableArray<StoredText> texts = [TextFor(after), _reason];
-        return texts.RemoveAll(text => text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash));
+        return texts.RemoveAll(
+            text => text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash));
     }
 
     private IEnumerable<UpdateEvent> Create(Update update)
@@ -57,7 +58,8 @@ internal sealed class AnnouncementDecision(
     }
 
     private IEnumerable<UpdateEvent> RemoveNetworks(Update update) =>
-        update.Said.Networks.Intersect(wanted.RemovedFrom).Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
+        update.Said.Networks.Intersect(wanted.RemovedFrom)
+            .Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
 
     private IEnumerable<UpdateEvent> Withdraw(Update update)
     {

@@ -48,7 +48,8 @@ internal sealed partial record Update
         return events;
     }
 
-    public Decision<UpdateEvent> AcknowledgeRemoval(UpdateViewer who, ImmutableArray<string> reasons, DateTimeOffset now) =>
+    public Decision<UpdateEvent> AcknowledgeRemoval(
+        UpdateViewer who, ImmutableArray<string> reasons, DateTimeOffset now) =>
         ForOwner(who) switch
         {
             { } refusal => refusal,

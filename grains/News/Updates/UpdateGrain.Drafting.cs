@@ -56,7 +56,8 @@ internal sealed partial class UpdateGrain
         // Not the caller's token: a browser that leaves must not stop the command halfway.
         source = source with { Version = saved.Value.Part.Version };
         var whole = await MinutesWithGroupWork.Read(GrainFactory.Proceedings(source.Activity), command.By, source, CancellationToken.None);
-        UpdateDraft draft = new(owner, content with { Texts = whole is null ? [] : [whole] }, Invite: [], Source: source);
+        UpdateDraft draft = new(
+            owner, content with { Texts = whole is null ? [] : [whole] }, Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 
@@ -89,7 +90,8 @@ internal sealed partial class UpdateGrain
     }
 
     /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
-    private async Task<Refusal?> CannotDraft(Caller by, OrganisationId owner, UpdateContent content, CancellationToken cancellation)
+    private async Task<Refusal?> CannotDraft(
+        Caller by, OrganisationId owner, UpdateContent content, CancellationToken cancellation)
     {
         UpdateDraft draft = new(owner, content, Invite: []);
         var (said, _) = UpdateTexts.Of(draft.Content);

@@ -40,7 +40,8 @@ internal sealed partial class UpdateGrain
 
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
             var redactions = await RedactionsAtSource(after, reason.Hash, cancellation);
-            AppendExtras extras = new(texts.Add(reason), [.. redactions.SelectMany(StatementsOf)], RememberNothing: true);
+            AppendExtras extras = new(
+                texts.Add(reason), [.. redactions.SelectMany(StatementsOf)], RememberNothing: true);
             return new(redactions.ToImmutableArray<UpdateEvent>(), extras);
         }
     }

@@ -16,7 +16,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Updates;
 
 [GrainType("update-queries"), StatelessWorker, Reentrant]
-internal sealed class UpdateQueries(IReadModel readModel, AgendaSourcesCopy copy, Selector selector, AnnouncementLog log)
+internal sealed class UpdateQueries(
+    IReadModel readModel, AgendaSourcesCopy copy, Selector selector, AnnouncementLog log)
     : Grain, IUpdateQueries
 {
     public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)

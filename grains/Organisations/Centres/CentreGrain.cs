@@ -18,7 +18,8 @@ namespace NetworkBackend.Centres;
 /// <summary>Holds a centre's profile and contact details, and whether it has closed down.</summary>
 /// <remarks>It runs on the silo of the updates, because each of them asks whether its centre is closed.</remarks>
 [GrainType("centre"), OnOldestSilo]
-internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, NetworkNames names, CentreOutbox outbox, TimeProvider clock)
+internal sealed class CentreGrain(
+    IJournal<Centre, CentreEvent> journal, NetworkNames names, CentreOutbox outbox, TimeProvider clock)
     : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
     private const int MostSources = 1000;
@@ -104,7 +105,8 @@ internal sealed class CentreGrain(IJournal<Centre, CentreEvent> journal, Network
         var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
         var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
         var refusal = foreignLogo ?? await CheckName(command.By, profile.Name, cancellation);
-        Decision<CentreEvent> Decide(Centre centre) => alt.AddTo(centre.Put(command.By, Id, profile).Unless(refusal), clock.Now());
+        Decision<CentreEvent> Decide(Centre centre) =>
+            alt.AddTo(centre.Put(command.By, Id, profile).Unless(refusal), clock.Now());
         var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
         await alt.Announce(outcome.Succeeded);

@@ -32,7 +32,9 @@ internal static class NetworkAuthority
     public static async Task<ImmutableArray<NetworkView>> National(this IGrainFactory grains, CancellationToken cancellation) =>
         [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
 
-    /// <summary>True if an item other than news may newly name these networks. Operators may name any that exists.</summary>
+    /// <summary>
+    /// True if an item other than news may newly name these networks. Operators may name any that exists.
+    /// </summary>
     public static async Task<bool> MayName(
         this IGrainFactory grains, Caller by, OrganisationId poster, ImmutableArray<NetworkId> added,
         CancellationToken cancellation)
@@ -51,7 +53,9 @@ internal static class NetworkAuthority
         return !added.Except(await grains.NetworkQueries.OpenTo(poster, cancellation)).Any();
     }
 
-    /// <summary>Lets an item record a removal, if it has a reason and comes from somebody who acts for the network.</summary>
+    /// <summary>
+    /// Lets an item record a removal, if it has a reason and comes from somebody who acts for the network.
+    /// </summary>
     public static async Task<Outcome<NetworkRemoval>> RemoveFromNetwork<TState>(
         this IGrainFactory grains, Caller by, NetworkRemoval removal, Func<StoredText, Task<Outcome<TState>>> record,
         CancellationToken cancellation)

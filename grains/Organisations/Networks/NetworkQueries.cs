@@ -31,7 +31,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         return Memberships(filter.SeenBy ?? Caller.System, network, where, limit, cancellation);
     }
 
-    public Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation) =>
+    public Task<Outcome<MembershipView>> Membership(
+        NetworkId network, OrganisationId member, CancellationToken cancellation) =>
         MembershipSeenBy(Caller.System, network, member, cancellation);
 
     public async Task<Outcome<MembershipView>> MembershipSeenBy(

@@ -107,7 +107,9 @@ internal static partial class SentenceSplitter
     [GeneratedRegex(@"\A(?:19|20)\d\d\z")]
     private static partial Regex Year();
 
-    /// <summary>Matches "f.eks", an initial, a Roman numeral, and what has no vowel, such as "jf" or an ordinal.</summary>
+    /// <summary>
+    /// Matches "f.eks", an initial, a Roman numeral, and what has no vowel, such as "jf" or an ordinal.
+    /// </summary>
     [GeneratedRegex(@"\.|\A(?:.|[IVX]+|[^aeiouyæøåéAEIOUYÆØÅ]*)\z")]
     private static partial Regex ShortForm();
 }
