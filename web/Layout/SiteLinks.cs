@@ -3,6 +3,7 @@ using System.Text;
 using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
+using NetworkBackend.Html;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -108,7 +109,7 @@ public sealed record SiteLinks(string Prefix)
     {
         StringBuilder slug = new(LongestTitle + 10);
         foreach (var c in title.ToLowerInvariant().Replace("æ", "ae", StringComparison.Ordinal).Replace('ø', 'o').Replace('đ', 'd').Replace('ŋ', 'n')
-            .Replace('ŧ', 't').Normalize(NormalizationForm.FormD))
+            .Replace('ŧ', 't').NormalizeLeniently(NormalizationForm.FormD))
         {
             if (char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c))
             {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using NetworkBackend.Html;
 using NetworkBackend.Html.Reading;
 
 namespace NetworkBackend.Api.Http.Bodies;
@@ -15,7 +16,7 @@ internal static class TidyText
     {
         StringBuilder name = new(text.Length);
         var isBlank = false;
-        foreach (var letter in OlderCharacters.Replaced(text).Normalize(NormalizationForm.FormC))
+        foreach (var letter in OlderCharacters.Replaced(text).NormalizeLeniently(NormalizationForm.FormC))
         {
             if (char.IsWhiteSpace(letter) || char.IsControl(letter))
             {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Serialization;
+using NetworkBackend.Html;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
@@ -46,7 +47,7 @@ internal sealed record Part(PartId Id, string Title, int Version, string Hash, s
             return (null, null, refusal ?? ProceedingsRefusals.NotOneLine);
         }
 
-        var title = written.Title.Normalize().Trim();
+        var title = written.Title.NormalizeLeniently().Trim();
         var (stored, bytes) = (WrittenText.Of(title, text.Text), Encoding.UTF8.GetByteCount(text.Text));
         return bytes > MostBytes ? (null, null, ProceedingsRefusals.TooLong)
             : (new(id, "", 0, HashOf(title, text.Text), stored.Hash, bytes, at), stored, null);

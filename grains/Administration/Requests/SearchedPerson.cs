@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Activities;
+using NetworkBackend.Html;
 
 namespace NetworkBackend.Requests;
 
@@ -53,7 +54,7 @@ internal sealed partial record SearchedPerson
     public static string Folded(string name)
     {
         StringBuilder folded = new();
-        foreach (var letter in name.Normalize(NormalizationForm.FormC).ToLowerInvariant().EnumerateRunes())
+        foreach (var letter in name.NormalizeLeniently(NormalizationForm.FormC).ToLowerInvariant().EnumerateRunes())
         {
             // These are letters of their own in Norwegian, and not an a or an o with something above it.
             folded.Append(letter.Value switch { 'å' => "å", 'ä' => "æ", 'ö' => "ø", _ => WithoutAccent(letter) });
@@ -85,7 +86,7 @@ internal sealed partial record SearchedPerson
     private static bool IsSame(string? one, string other) => string.Equals(one?.Trim(), other, StringComparison.OrdinalIgnoreCase);
 
     private static string WithoutAccent(Rune letter) =>
-        string.Concat(letter.ToString().Normalize(NormalizationForm.FormD)
+        string.Concat(letter.ToString().NormalizeLeniently(NormalizationForm.FormD)
             .Where(it => CharUnicodeInfo.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark));
 
     [GeneratedRegex(@"\+?\(?\+?\d[\d\s().\-\u2010-\u2013]*", RegexOptions.CultureInvariant)]

@@ -43,7 +43,8 @@ internal sealed partial record WhenInWords(WeeklyTimes Times, RowQuestion? Quest
     /// <summary>In lower case, with one kind of dash and single blanks.</summary>
     private static string Plain(string typed)
     {
-        var text = typed.Normalize().ToLowerInvariant().Replace("\u00AD", "", StringComparison.Ordinal).Replace("midnatt", "24", StringComparison.Ordinal);
+        var text = typed.Replace('\uFFFE', ' ').Normalize().ToLowerInvariant()
+            .Replace("\u00AD", "", StringComparison.Ordinal).Replace("midnatt", "24", StringComparison.Ordinal);
         return Blanks().Replace(Dashes().Replace(text, "-"), " ");
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Html;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Layout;
 
@@ -67,8 +68,8 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     private string Chosen => string.Join(", ", Values.Select(value => Options.FirstOrDefault(it => it.Value == value).Label ?? value));
 
     private string Normalised => string.Join('\u001f', Values
-        .Select(it => (it ?? "").Replace('\uFFFE', '\uFFFD')) // which cannot be normalised
-        .Select(it => it.ReplaceLineEndings("\n").Normalize().Trim()).Where(it => it.Length > 0).Order(StringComparer.Ordinal));
+        .Select(it => (it ?? "").ReplaceLineEndings("\n").NormalizeLeniently().Trim())
+        .Where(it => it.Length > 0).Order(StringComparer.Ordinal));
 
     /// <summary>The input for a declared text, with its type, its limit, and whether it is public.</summary>
     public static Field For(TextField text, string label, string name, string? value = null)

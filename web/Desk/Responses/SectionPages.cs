@@ -3,6 +3,7 @@ using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Html;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Forms;
@@ -93,7 +94,11 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, SectionModel shown, CancellationToken cancellation)
     {
         var (request, typed) = (edit.Request, shown.Form.Bind(edit.Request));
-        var text = typed with { Text = typed.Text?.Normalize() ?? "", Replaces = FormMerge.KeepsOwn(request, TextField) };
+        var text = typed with
+        {
+            Text = typed.Text?.NormalizeLeniently() ?? "",
+            Replaces = FormMerge.KeepsOwn(request, TextField),
+        };
         var saved = await grains.Consultation(shown.Hearing.Id).WriteSection(request.Command(), shown.Number, (int)edit.Expected, text, cancellation);
         return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
     }
@@ -155,7 +160,8 @@ internal sealed class SectionPages(IGrainFactory grains, PageRenderer renderer, 
         var consultation = grains.Consultation(shown.Hearing.Id);
         var basedOn = it.Number("fra-versjon") ?? 0;
         var before = await consultation.SectionAt(it.By, shown.Number, basedOn, cancellation);
-        if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, shown.Form[TextField].Read(it).Normalize()) is not { } change)
+        var proposal = shown.Form[TextField].Read(it).NormalizeLeniently();
+        if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
             return await Page(before.Succeeded ? it.At.With(it.At.Words.NothingChanged) : it.At.With(before.Refusal), shown);
         }

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Html;
 
 namespace NetworkBackend.Sources.Recognising;
 
@@ -10,7 +11,7 @@ internal static partial class Fingerprint
     public static string Normal(string text)
     {
         StringBuilder normal = new(text.Length);
-        foreach (var rune in Address().Replace(text, " ").Normalize(NormalizationForm.FormKC).EnumerateRunes())
+        foreach (var rune in Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).EnumerateRunes())
         {
             if (Rune.IsLetterOrDigit(rune))
             {
@@ -23,7 +24,8 @@ internal static partial class Fingerprint
 
     /// <summary>The words in order: sequences of letters, and sequences of digits.</summary>
     public static IEnumerable<string> Words(string text) =>
-        Word().Matches(Address().Replace(text, " ").Normalize(NormalizationForm.FormKC).ToLowerInvariant()).Select(it => it.Value);
+        Word().Matches(Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).ToLowerInvariant())
+            .Select(it => it.Value);
 
     [GeneratedRegex(@"(?:https?://|www\.)\S+", RegexOptions.IgnoreCase)]
     private static partial Regex Address();
