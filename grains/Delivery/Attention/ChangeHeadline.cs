@@ -59,6 +59,11 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
         {
             sentences.Add($"{say["Ny tid", "New time"]}: {MailDates.Time(day.Starts, say)}");
         }
+        else if (moved is [{ Precision: TimePrecision.Exact } first, ..])
+        {
+            // It can come before every date that the subject names.
+            sentences.Add($"{say["Første nye tid", "First new time"]}: {MailDates.Time(first.Starts, say)}");
+        }
 
         if (standing.Any(it => it.State == OccurrenceState.RingFirst))
         {
@@ -67,6 +72,12 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
         else if (aspects == ScheduleAspects.State)
         {
             sentences.Add(say["Det blir noe av", "Det blir noko av", "It takes place"]);
+        }
+
+        // A weekly course that begins a week later has only moved its first day to the end.
+        if (moved.Length > 0 && !TouchesAllDays(aspects) && schedule.Remaining.Except(standing).Any())
+        {
+            sentences.Add(say["Andre dager er som før", "Andre dagar er som før", "Other days are unchanged"]);
         }
 
         return new(subject, string.Join(". ", sentences.Append(see)));

@@ -185,6 +185,19 @@ public class RunningACourse
     }
 
     [Fact]
+    public void says_that_other_days_stand_when_all_move_by_a_week() =>
+        Assert.Matches(@"Ny tid: 13\.10\.2026 .* Andre dager er som før", Headline(same.At(Starts.AddDays(14))).Lead);
+
+    [Fact]
+    public void names_the_first_new_time_when_all_days_move_ahead()
+    {
+        var lead = Headline(same.At(monday.AddHours(2))).Lead;
+
+        Assert.Contains("Første nye tid: 21.9.2026", lead, StringComparison.Ordinal);
+        Assert.DoesNotContain("som før", lead, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void logs_for_a_restore_only_what_sends_people_wrong()
     {
         ShapeChange[] moves = [same with { Days = [Move(7, 8)] }, same with { Place = "Elverum" }, To(ActivityShape.Digital)];
@@ -200,8 +213,10 @@ public class RunningACourse
         }
     }
 
-    /// <summary>The subject of one e-mail about all these changes, which are made on Monday.</summary>
-    private static string Subject(params ShapeChange[] changes)
+    private static string Subject(params ShapeChange[] changes) => Headline(changes).Subject;
+
+    /// <summary>The headline of one e-mail about all these changes, which are made on Monday.</summary>
+    private static ChangeHeadline Headline(params ShapeChange[] changes)
     {
         var activity = course;
         var untold = ScheduleDifference.None;
@@ -213,7 +228,7 @@ public class RunningACourse
         }
 
         MailedSchedule schedule = new([.. ActivityOccurrences.Of(Placed(activity), monday)], monday) { Untold = untold };
-        return ChangeHeadline.Of(schedule, new("nb"))!.Subject;
+        return ChangeHeadline.Of(schedule, new("nb"))!;
     }
 
     private static ProgrammeSession Session(int day) => new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kveld", null, null, []);
