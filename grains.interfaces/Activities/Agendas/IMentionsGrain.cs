@@ -43,6 +43,14 @@ public sealed partial record Mention(string Key, OrganisationId Owner, bool IsHo
     /// <summary>When an activity begins.</summary>
     [Id(3)]
     public DateTimeOffset? Starts { get; init; }
+
+    /// <summary>True if the activity is cancelled.</summary>
+    [Id(4)]
+    public bool IsCancelled { get; init; }
+
+    /// <summary>When an activity ends; null while it is postponed.</summary>
+    [Id(5)]
+    public DateTimeOffset? Ends { get; init; }
 }
 
 /// <summary>Shows an organisation where others name it. Stateless; any key works.</summary>

@@ -67,7 +67,8 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
     {
         Conditions where = new(("m.organisation =", organisation.Value), ("m.state =", state?.Word()));
         var query = where.Of($"""
-            SELECT m.item AS item, m.owner AS owner, m.role AS role, m.state AS state, a.facts AS facts
+            SELECT m.item AS item, m.owner AS owner, m.role AS role, m.state AS state, a.facts AS facts,
+              a.state AS activity_state, a.ends AS ends
             FROM mention m LEFT JOIN activity_row a ON a.id = m.item WHERE {where} ORDER BY m.item
             """);
         return readModel.Query(query, row => (row.Text("item"), View(row)), cancellation);
@@ -87,7 +88,13 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
         }
 
         var facts = JournalJson.Read<ActivityFacts>(json);
-        mention = mention with { Starts = facts.Times.Starts };
+        var state = row.Value<ActivityState>("activity_state");
+        mention = mention with
+        {
+            Starts = facts.Times.Starts,
+            Ends = state == ActivityState.Postponed ? null : row.Time("ends"),
+            IsCancelled = state == ActivityState.Cancelled,
+        };
         return facts.IsUnlisted
             ? mention
             : mention with { Title = facts.Profile.Title, Activity = new ActivityId(item) };

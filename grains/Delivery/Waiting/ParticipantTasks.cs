@@ -31,7 +31,14 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
         }
 
         var mentions = await grains.Mentions.List(editor, centre, MentionState.Unanswered, cancellation);
-        return [.. tasks, .. unclear.InDoubt.Select(RingFirst), .. mentions.Select(Named)];
+        return [.. tasks, .. unclear.InDoubt.Select(RingFirst), .. mentions.Where(NeedsAnswer).Select(Named)];
+    }
+
+    /// <summary>A partner's name stays on the page, but a house matters only while people are sent to it.</summary>
+    private bool NeedsAnswer(Mention mention)
+    {
+        var isOver = mention.IsCancelled || mention.Ends <= clock.GetUtcNow();
+        return !mention.IsHost || !isOver;
     }
 
     private static WaitingTask Named(Mention mention) => new(

@@ -15,6 +15,7 @@ internal static class MentionWords
             "Seier de nei, står de ikkje lenger som partnar. Er det i huset dykkar, ber vi folk ringje arrangøren først.",
             "If you say no, you are no longer shown as a partner. If it is at your centre, we ask people to ring first."];
         public string FineByUs => words["Det er i orden", "Det er i orden", "That is fine"];
+        public string YesAfterAll => words["Vi sier ja likevel", "Vi seier ja likevel", "We agree after all"];
         public string WeSayNo => words["Vi sier nei", "Vi seier nei", "We say no"];
         public string PrivateEvent => words["Lukket arrangement", "Lukka arrangement", "Private event"];
         public string HostHasDeclined => words[

@@ -25,7 +25,7 @@ public class LendingAHouse(RunningGateway gateway)
             using var host = await Visitor.For(on, centre);
             Assert.Contains("Andre inviterer folk til huset deres", host.Text, StringComparison.Ordinal);
 
-            foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Det er i orden", false) })
+            foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Vi sier ja likevel", false) })
             {
                 await host.Press(button);
 
@@ -60,6 +60,32 @@ public class LendingAHouse(RunningGateway gateway)
         Assert.Contains("Stedet er ikke avklart", visitor.Text, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("postponed", true), InlineData("cancelled", false)]
+    public async Task is_a_task_unless_the_activity_is_cancelled(string to, bool isTask)
+    {
+        var centre = await gateway.Centre();
+        var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
+        var change = new { to, reason = "Sykdom" };
+
+        (await gateway.Operator.Post($"/v1/activities/{id}/shape", change, ("If-Match", "*"))).IsStatus(200);
+
+        using var host = await Visitor.For(gateway, centre);
+        Assert.Equal(isTask, host.Text.Contains(Title, StringComparison.Ordinal));
+        await host.Open($"/desk/{centre}/aktiviteter/andre");
+        Assert.Equal(!isTask, host.Text.Contains("Avlyst", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task is_no_task_after_the_activity()
+    {
+        var centre = await gateway.Centre();
+        await Activity(gateway, await gateway.Centre(), centre, listed: true, day: "2020-03-03");
+
+        using var host = await Visitor.For(gateway, centre);
+
+        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task is_not_for_the_owner_to_answer()
     {
@@ -71,12 +97,13 @@ public class LendingAHouse(RunningGateway gateway)
         (await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })).IsProblem(403, "offering.not_the_host");
     }
 
-    private static async Task<string> Activity(RunningGateway on, string owner, string centre, bool listed)
+    private static async Task<string> Activity(
+        RunningGateway on, string owner, string centre, bool listed, string day = Day)
     {
         var created = await on.Operator.Post("/v1/activities", new
         {
             owner, listed, kind = "gathering", title = Title, format = "physical", location = new { kind = "house", centre },
-            starts = $"{Day}T12:00", ends = $"{Day}T14:00", pools = new { physical = new { } },
+            starts = $"{day}T12:00", ends = $"{day}T14:00", pools = new { physical = new { } },
         });
         var id = created.IsStatus(201).Text("id");
         (await on.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
