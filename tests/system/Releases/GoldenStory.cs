@@ -42,6 +42,7 @@ internal sealed partial class GoldenStory(HttpClient by)
         await MirroredPost();
         await ErasedTexts();
         await Offerings();
+        await BorrowedHouse();
         await Recommendations();
         await TakenConsultation();
         await ChangedParties();

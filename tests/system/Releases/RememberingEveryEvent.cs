@@ -16,9 +16,13 @@ public class RememberingEveryEvent
 
     /// <summary>
     /// Nobody can have these happen: days that differed are forgotten a month later, and only an upgrade converts repeats.
-    /// Each release has an example (<see cref="Text"/>).
+    /// Only a restore loses a schedule. Each release has an example (<see cref="Text"/>).
     /// </summary>
-    private static readonly string[] ofALaterDay = ["hours.tidied", "offering.tidied", "activity.repeats_converted"];
+    private static readonly string[] ofALaterDay =
+    [
+        "hours.tidied", "offering.tidied", "activity.repeats_converted",
+        "activity.schedule_lost", "activity.schedule_confirmed",
+    ];
 
     [Fact]
     public async Task has_each_in_the_journal_of_some_release()
