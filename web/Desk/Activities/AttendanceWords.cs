@@ -155,5 +155,10 @@ internal static class AttendanceWords
                 $"E-posten til {address} kom ikkje fram, og de har ikkje noko telefonnummer. Er adressa feil, så rett ho her. Då sender vi e-posten på nytt.",
                 $"The e-mail to {address} did not arrive, and you have no phone number. If the address is wrong, correct it here and we will send it again."],
         };
+
+        public string OwnerReadsIt(string owner) => words[
+            $"{owner} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
+            $"{owner} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
+            $"{owner} also sees the name and the contact details. Tell the person you sign up."];
     }
 }

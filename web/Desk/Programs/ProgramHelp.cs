@@ -10,6 +10,16 @@ internal static class ProgramHelp
 {
     extension(DeskWords words)
     {
+        public string KeysReadInternalNews => words[
+            "Programmet kan også lese saker som bare er for medlemmer av nettverkene deres.",
+            "Programmet kan òg lese saker som berre er for medlemmer av nettverka dykkar.",
+            "The program may also read updates that are only for members of your networks."];
+
+        public string WebhooksOutliveKeys => words[
+            "Får programmet beskjed om endringer, fortsetter det til utvikleren eller den som drifter, slår det av.",
+            "Får programmet melding om endringar, held det fram til utviklaren eller den som driftar, slår det av.",
+            "If the program is told of changes, that goes on until its developer or the operator turns it off."];
+
         public ImmutableArray<HelpTopic> HelpWithPrograms =>
         [
             new(words.ConnectProgram,
@@ -17,7 +27,7 @@ internal static class ProgramHelp
                     $"Skriv navnet, velg hva det skal gjøre, og trykk på **{words.MakeKey}**. Lag én nøkkel for hvert program.",
                     $"Skriv namnet, vel kva det skal gjere, og trykk på **{words.MakeKey}**. Lag éin nøkkel for kvart program.",
                     $"Enter its name, choose what it will do, and press **{words.MakeKey}**. Make one key for each program."],
-                words.KeyIsAPassword,
+                $"{words.KeyIsAPassword} {words.KeysReadInternalNews}",
                 words[
                     "Hvem som deltar, er helseopplysninger. La bare programmer som trenger det, se deltakerne.",
                     "Kven som deltek, er helseopplysningar. Lat berre program som treng det, sjå deltakarane.",
