@@ -41,6 +41,8 @@ internal sealed partial class Galleries
 
     public List<long> Excluded { get; } = [];
 
+    public static bool IsKnown(string name) => name == Gallery || builders.ContainsKey(name);
+
     public static bool IsAboutUploads(string name, ILookup<string, string> values) =>
         name == Gallery || numberKeys.SelectMany(it => values[it]).Any(Numbers().IsMatch);
 
@@ -93,10 +95,10 @@ internal sealed partial class Galleries
     {
         [] => [],
         [var list] when Numbers().IsMatch(list) =>
-            [.. list.Split(',').Select(it => long.Parse(it, CultureInfo.InvariantCulture))],
+            [.. list.TrimEnd(',', ' ').Split(',').Select(it => long.Parse(it, CultureInfo.InvariantCulture))],
         _ => null,
     };
 
-    [GeneratedRegex("^[0-9]{1,18}(?:, ?[0-9]{1,18})*$")]
+    [GeneratedRegex("^ *[0-9]{1,18}(?: *, *[0-9]{1,18})*[ ,]*$")]
     private static partial Regex Numbers();
 }

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
 using System.Text.RegularExpressions;
+using NetworkBackend.Sources.Cleaning;
 
 namespace NetworkBackend.Silo.WordPress;
 
@@ -32,7 +33,28 @@ internal sealed partial class Shortcodes
         text = Comment().Replace(text, "");
         text = Encoded().Replace(text, it => Lost(it.Groups[1].Value));
         text = Captioned().Replace(text, AsFigure);
+        text = WithoutHiddenGalleries(text);
         return Command().Replace(text, Shown);
+    }
+
+    /// <summary>A gallery was shown only if a word in its place would have been, which the HTML decides.</summary>
+    private string WithoutHiddenGalleries(string text)
+    {
+        if (!Command().Matches(text).Any(IsGallery))
+        {
+            return text;
+        }
+
+        var visible = HtmlFigures.VisibleText(Command().Replace(text, MarkerOf));
+        return Command().Replace(text, command =>
+        {
+            var isHidden = IsGallery(command) && !visible.Contains(MarkerOf(command), StringComparison.Ordinal);
+            return isHidden ? Lost(command.Groups["name"].Value) : command.Value;
+        });
+
+        static bool IsGallery(Match command) => Galleries.IsKnown(command.Groups["name"].Value);
+
+        static string MarkerOf(Match command) => $"shortcode{command.Index}marker";
     }
 
     /// <summary>The caption follows the picture. Before WordPress 3.4, it was a value of the command.</summary>
