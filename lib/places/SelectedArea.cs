@@ -42,7 +42,9 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     /// </summary>
     private static bool IsDistrictAndTown(string text)
     {
-        if (text.Split(',', Trimmed) is not [var first, var second] || !Counties.Named(first).IsEmpty)
+        // An address can go on with the country.
+        var parts = text.Split(',', Trimmed).Where(it => Plain(it) is not ("norge" or "noreg" or "norway")).ToArray();
+        if (parts is not [var first, var second] || !Counties.Named(first).IsEmpty)
         {
             return false;
         }

@@ -11,6 +11,8 @@ public sealed class SelectingAnArea
     [InlineData("Sandvika, Bærum", "Sandvika", "")]
     [InlineData("Storgata 1, 2406 Elverum", "Elverum", "")]
     [InlineData("Berg, Trondheim", "Trondheim", "")]
+    [InlineData("Berg, Trondheim, Norge", "Trondheim", "")]
+    [InlineData("Lund, Kristiansand, Norway", "Kristiansand", "")]
     [InlineData("berg,trondheim", "Trondheim", "")]
     [InlineData("Lund, Kristiansand", "Kristiansand", "")]
     [InlineData("Nes, Bergen", "Bergen", "")]
