@@ -55,4 +55,5 @@ public sealed partial record SeatRules(int LargestParty, int OfferHours, int Mos
 [GenerateSerializer, Immutable, Alias("pool-view")]
 public sealed partial record PoolView(
     AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0,
+    [property: Obsolete("It is always 0.", DiagnosticId = "NETWORK0001")]
     [property: EditorBrowsable(EditorBrowsableState.Never), JsonIgnore] int Repeated = 0);
