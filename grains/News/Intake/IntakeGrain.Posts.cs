@@ -76,8 +76,16 @@ internal sealed partial class IntakeGrain
         new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate);
 
     /// <summary>The copy because of which an update is not created; null if it exists, or may be created.</summary>
-    private static PostCopy? Suppressing(List<PostCopy> found, UpdateId update, PostOrigin origin) =>
-        found.Exists(it => it.Id == update) ? null : found.Where(it => it.Suppresses(origin)).MaxBy(it => it.IsListed);
+    private static PostCopy? Suppressing(List<PostCopy> found, UpdateId update, PostOrigin origin)
+    {
+        if (found.Exists(it => it.Id == update))
+        {
+            return null;
+        }
+
+        var isPostListed = found.Exists(it => it.IsListed);
+        return found.Where(it => it.Suppresses(origin, isPostListed)).MaxBy(it => it.IsListed);
+    }
 
     /// <summary>All copies of a post, also its own update. Once that exists, this records its address.</summary>
     private async Task<List<PostCopy>> CopiesOf(OriginalPost post, PostOrigin origin, CancellationToken cancellation)

@@ -41,8 +41,11 @@ internal sealed record PostCopy(UpdateView View, PostOrigin Origin, bool IsEdite
         IsRemovedByStaff && (View.Published is not null || View.Reason == RemovalContext.Reason.Body);
 
     /// <summary>True if no further copy of this origin should be made.</summary>
-    public bool Suppresses(PostOrigin origin) =>
-        IsRemovedByStaff || (IsListed && IsEdited) || (Origin == PostOrigin.Mirror && origin != Origin);
+    public bool Suppresses(PostOrigin origin, bool isPostListed) =>
+        TakesOthersAlong
+        || (IsRemovedByStaff && !isPostListed)
+        || (IsListed && IsEdited)
+        || (Origin == PostOrigin.Mirror && origin != Origin);
 
     /// <summary>True if the address is a page that has shown one post after the other.</summary>
     public bool IsOtherThan(OriginalPost post) => IsListed && !IsEdited && View.Content.Texts.All(

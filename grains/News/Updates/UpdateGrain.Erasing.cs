@@ -37,6 +37,11 @@ internal sealed partial class UpdateGrain
         var who = await Look(command.By, cancellation);
         var outcome = await RecordAndErase(
             command, it => decide(it, who).Then(_ => it.CheckErasure(who, revision)), Plan, it => (it.Writings, it.State, it.Redactions.Length), cancellation);
+        if (outcome.Succeeded)
+        {
+            await EraseMergedCopies();
+        }
+
         return await View(command, outcome, cancellation);
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
@@ -44,6 +49,35 @@ internal sealed partial class UpdateGrain
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
             var redactions = await EarlierRedactions(before.With(events), revision, reason.Hash, cancellation);
             return new(redactions.ToImmutableArray<UpdateEvent>(), new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)]));
+        }
+    }
+
+    /// <summary>
+    /// Merged copies have the same words and photographs, and the desk does not show them. They stay merged, so that
+    /// their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.
+    /// </summary>
+    private async Task EraseMergedCopies()
+    {
+        var update = Journal.Durable.State;
+        if (update.Published is null || update.Redactions.IsEmpty)
+        {
+            return;
+        }
+
+        foreach (var copy in await lookup.MergedInto(Id, update.Owner, CancellationToken.None))
+        {
+            // An erasure takes the external id along, which the mirror needs to delete the post.
+            if (copy.IsMirrored && update.State != UpdateState.Withdrawn)
+            {
+                continue;
+            }
+
+            for (var revision = copy.Revision; revision > 0; revision--)
+            {
+                Command command = new(update.SystemEditor, $"{Id}:erase-copy:{Guid.CreateVersion7()}", Fingerprint: "");
+                RedactionRequest redaction = new(revision, [], "Noe er slettet fra saken som denne er en kopi av.");
+                await GrainFactory.Update(copy.Id).Redact(command, redaction, CancellationToken.None);
+            }
         }
     }
 

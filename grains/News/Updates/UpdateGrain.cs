@@ -135,6 +135,11 @@ internal sealed partial class UpdateGrain(
             }
 
             var outcome = await Record(command, Decide, extras, cancellation);
+            if (outcome.Succeeded)
+            {
+                await EraseMergedCopies();
+            }
+
             if (outcome.Succeeded || !isOld || attempts == 1)
             {
                 return outcome;

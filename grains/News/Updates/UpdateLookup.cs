@@ -4,11 +4,12 @@ using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
 /// <summary>Looks up what an update needs to know from other grains before a decision.</summary>
-internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
+internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
     /// <summary>Looks up its owner, the invited centres and its networks.</summary>
     public async Task<UpdateContext> Facts(
@@ -27,6 +28,17 @@ internal sealed class UpdateLookup(IGrainFactory grains) : ISingleton
             Foreign = [.. byPosting[Posting.NotAMember]],
         };
     }
+
+    /// <summary>Returns the owner's updates that were merged into one.</summary>
+    public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> MergedInto(
+        UpdateId update, OrganisationId owner, CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT u.id AS id, u.revision AS revision, e.id AS mirrored
+        FROM update_row u LEFT JOIN external_update e ON e.id = u.id
+        WHERE u.owner = {owner.Value} AND u.merged_into = {update.Value}
+        """,
+        row => (new UpdateId(row.Text("id")), (int)row.Long("revision"), row.TextOrNull("mirrored") is not null),
+        cancellation);
 
     /// <summary>Returns those of the pictures that the owner does not have.</summary>
     public async Task<ImmutableArray<PictureId>> MissingPictures(

@@ -123,8 +123,26 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         await AssertListed();
     }
 
-    [Theory, InlineData("S"), InlineData("SWM")]
-    public async Task erases_the_other_copies_at_the_next_run(string ways)
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task follows_the_mirror_after_a_discarded_draft_only_if_that_was_a_duplicate(bool isDuplicate)
+    {
+        await Poll(held: true);
+        var draft = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items);
+        (await Editor.Delete($"/v1/updates/{draft.GetProperty("id")}", anyVersion)).IsStatus(204);
+        if (isDuplicate)
+        {
+            // Like an import of an earlier release, the first does not record this address.
+            await Import(folder: "/arkiv");
+            await Import();
+        }
+
+        await Send("Bål", "Rettet");
+
+        await AssertListed(isDuplicate ? ["Rettet"] : []);
+    }
+
+    [Theory, InlineData("S"), InlineData("SW"), InlineData("SWM")]
+    public async Task erases_the_merged_copies_at_once(string ways)
     {
         var name = Gateway.Name("navngitt");
         titles = [name];
@@ -134,8 +152,49 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         }
 
         await Erase(name);
-        await Bring('M');
+        await AssertNotStored(name);
 
+        await Bring('M');
+        await AssertNotStored(name);
+    }
+
+    [Fact]
+    public async Task erases_a_corrected_name_from_merged_copies_and_keeps_their_urls()
+    {
+        var name = Gateway.Name("Navngitt").ToUpperInvariant();
+        titles = [name];
+        await Bring('S');
+        var first = await PathOf(name);
+        await Bring('W');
+        await Send("1", name, AddressOf(name));
+
+        var corrected = new { texts = Texts("Anonym"), originalUrl = AddressOf(name), eraseEarlier = true };
+        (await Editor.Put($"{Posts}/1", corrected)).IsStatus(200);
+        await AssertNotStored(name);
+
+        await Bring('S');
+        await Bring('W');
+        await AssertListed("Anonym");
+        Assert.Equal("merged", (await Gateway.Public.Get(first)).Text("state"));
+    }
+
+    [Fact]
+    public async Task lets_the_mirror_delete_a_post_from_which_staff_erased_a_name()
+    {
+        await Bring('S');
+        var path = await PathOf("Bål");
+        (await Editor.Patch(path, new { texts = Texts("Anonym") }, anyVersion)).IsStatus(200);
+        await Bring('M');
+        (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+
+        var post = Assert.Single((await Editor.Get(Posts)).Items);
+        (await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}")).IsStatus(204);
+
+        await AssertListed();
+    }
+
+    private async Task AssertNotStored(string name)
+    {
         var tables = await EveryTable.Contents(Gateway.Services.GetRequiredService<IDatabase>());
         var texts = string.Concat(tables.Where(it => it.Item1 == "content").Select(it => it.Text));
         Assert.NotEmpty(texts);
@@ -158,21 +217,21 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         _ => Task.WhenAll(titles.Select(it => Send(it, it))),
     };
 
-    private async Task Poll()
+    private async Task Poll(bool held = false)
     {
         var items = titles.Select((title, age) => GivenFeeds.Item(
             title, TextOf($"Et utdrag om {title}."),
             $"<link>{AddressOf(title)}</link><pubDate>{yesterday.AddDays(-10 - age):R}</pubDate>"));
-        source ??= await Registered(GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"));
+        source ??= await Registered(GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"), held: held);
         await Polled(source);
     }
 
-    private async Task Import()
+    private async Task Import(string folder = "")
     {
         WordPressFile site = new(Host);
         foreach (var title in titles)
         {
-            site.Add(title, TextOf("Hele saken."), SlugOf(title), path: $"/{SlugOf(title)}/");
+            site.Add(title, TextOf("Hele saken."), SlugOf(title), path: $"{folder}/{SlugOf(title)}/");
         }
 
         var file = site.Save(Databases.Folder());
