@@ -16,6 +16,8 @@ declare -A sign_of=(
   [procps]=ps
   [xfsprogs]=mkfs.xfs
   [firefox-esr]=/usr/bin/firefox-esr
+  [webkit2gtk-driver]=/usr/bin/WebKitWebDriver
+  [xvfb]=/usr/bin/Xvfb
   [debootstrap]=debootstrap
   [systemd-container]=systemd-nspawn
   [postfix]=/usr/sbin/postfix
@@ -24,7 +26,7 @@ declare -A sign_of=(
   [nginx]=/usr/sbin/nginx
 )
 packages_of_rest=(chromium libreoffice-writer-nogui poppler-utils khal python3-icalendar newsboat npm python3-feedparser wrk curl procps)
-packages_of_long=(xfsprogs firefox-esr debootstrap systemd-container postfix pgbouncer caddy nginx)
+packages_of_long=(xfsprogs firefox-esr webkit2gtk-driver xvfb debootstrap systemd-container postfix pgbouncer caddy nginx)
 missing=''
 
 # Succeeds for a name that stands for the tools of a language, and not for a Debian package.

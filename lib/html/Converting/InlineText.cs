@@ -91,7 +91,7 @@ internal sealed class InlineText
         ForgetUnendedLinks();
         EmphasisMarks.Settle(_characters);
         var markdown = Written();
-        if (!_characters.Any(IsStress) || ShowsNoMark(markdown))
+        if (!_characters.Any(IsStress) || ShowsNoMark(WithoutLastBreak(markdown)))
         {
             return markdown;
         }
@@ -190,7 +190,7 @@ internal sealed class InlineText
         to.Append(MarkdownSyntax.Of(text.ToString()));
     }
 
-    /// <summary>Removes line breaks at the end of a link's text: their backslash would escape the closing bracket.</summary>
+    /// <summary>Removes final line breaks. Their backslash would show, or escape the closing bracket of a link.</summary>
     private static string WithoutLastBreak(string markdown)
     {
         while (markdown.EndsWith("\\\n", StringComparison.Ordinal))

@@ -7,6 +7,26 @@ namespace NetworkBackend.Tests.Clients;
 /// <summary>The scripts of the desk and for other websites are JavaScript with types in its comments, so that browsers get it as it was written.</summary>
 public class CheckingTheDesksScript
 {
+    /// <summary>Each line of the files in <c>TooNew</c> must be found, and nothing else.</summary>
+    [ClientFact(Generators.TypeScript)]
+    public async Task finds_nothing_in_scripts_and_styles_that_the_oldest_browser_lacks()
+    {
+        var here = Path.Combine(Repository.Root, "tests", "system", "Clients");
+        var tooNew = Directory.GetFiles(Path.Combine(here, "TooNew"));
+        var files = Directory.GetFiles(Path.Combine(Repository.Root, "web", "Files"), "*", SearchOption.AllDirectories);
+        ProcessStartInfo linter = new("node", [Path.Combine(here, "oldest-browser.cjs"), .. files, .. tooNew])
+        {
+            RedirectStandardOutput = true,
+            Environment = { ["NODE_PATH"] = Path.Combine(Generators.Installed(Generators.TypeScript), "node_modules") },
+        };
+
+        using var process = Process.Start(linter)!;
+        var lines = (await process.StandardOutput.ReadToEndAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+        Assert.All(lines, line => Assert.StartsWith("too-new.", line, StringComparison.Ordinal));
+        Assert.Equal(tooNew.Sum(it => File.ReadLines(it).Count()), lines.Length);
+    }
+
     [ClientFact(Generators.TypeScript)]
     public async Task finds_no_wrong_type()
     {

@@ -10,6 +10,8 @@ function sendUntilArrived(form) {
     const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
     const sent = Object.assign(document.createElement('p'), { className: 'state', textContent: `${form.dataset.retry} …` });
     form.replaceWith(sent);
+    let hasTyped = false;
+    sent.closest('li')?.addEventListener('input', () => (hasTyped = true));
     for (;;) {
       const answer = await fetch(form.action, { method: 'POST', body }).catch(() => null);
       if (answer && answer.status < 500) {
@@ -21,7 +23,7 @@ function sendUntilArrived(form) {
         const item = sent.closest('li');
         const page = new DOMParser().parseFromString(await answer.text().catch(() => ''), 'text/html');
         const now = item && page.getElementById(item.id);
-        if (now) {
+        if (now && !hasTyped) {
           item.replaceChildren(...now.childNodes); // includes the undo button
           item.querySelectorAll('form[data-retry]').forEach((it) => sendUntilArrived(/** @type {HTMLFormElement} */ (it)));
         } else {

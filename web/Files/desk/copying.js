@@ -27,10 +27,12 @@ function addLinkButton(input, text, press) {
  */
 async function copyLink(input) {
   input.select();
+  const isIdle = watchIdle();
   try {
     await navigator.clipboard.writeText(input.value);
     return true;
   } catch {
+    if (!isIdle()) return false; // something else may be marked by now
     return document.execCommand('copy');
   }
 }

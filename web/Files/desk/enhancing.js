@@ -56,6 +56,16 @@ function abortAfter(milliseconds) {
   return controller.signal;
 }
 
+let gestures = 0;
+for (const type of ['pointerdown', 'keydown', 'beforeinput']) window.addEventListener(type, () => gestures++, true);
+
+/** Call it before waiting. Its result says whether the person has neither tapped nor typed since, nor moved the focus. */
+function watchIdle() {
+  const before = gestures;
+  const focused = document.activeElement;
+  return () => gestures === before && document.activeElement === focused;
+}
+
 // Extensions of the browser have errors of their own.
 window.addEventListener('error', ({ filename, error }) => filename.includes('/site/desk.js') && sayFailure(error));
 window.addEventListener('unhandledrejection', ({ reason }) => {

@@ -67,9 +67,9 @@ function editGallery(gallery) {
   /**
    * @param {File} file
    * @param {Element | null} replaced The row whose place it takes.
-   * @param {Element | null} focused What had the focus when the file was chosen.
+   * @param {() => boolean} isIdle Whether the person has only waited since they chose the file.
    */
-  const add = async (file, replaced, focused) => {
+  const add = async (file, replaced, isIdle) => {
     const { sending, most, tooMany } = gallery.dataset;
     status.textContent = `${sending} ${unsent.join(', ')} …`;
     const count = list.querySelectorAll('[name^=uten-]:not(:checked)').length;
@@ -85,17 +85,29 @@ function editGallery(gallery) {
       inputIn(replaced, '[name^=uten-]').checked = true;
     }
     storeOrder();
-    if (document.activeElement === focused) inputIn(row, '[name^=alt]').focus();
+    if (isIdle()) inputIn(row, '[name^=alt]').focus();
+  };
+
+  /**
+   * Names the picture that a fault of this script has cost. From now on, pictures are sent with the form.
+   * @param {File} file
+   * @param {unknown} error
+   */
+  const giveUp = (file, error) => {
+    console.error(error);
+    gallery.classList.remove('scripted');
+    status.before(Object.assign(newTrouble(), { textContent: `${file.name}: ${gallery.dataset.failed}` }));
   };
 
   gallery.addEventListener('change', (event) => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     if (!input.files) return;
-    const focused = document.activeElement;
+    const isIdle = watchIdle();
     for (const message of gallery.querySelectorAll('.trouble')) message.remove();
+    if (!gallery.matches('.scripted')) return;
     for (const file of input.files) {
       unsent.push(file.name);
-      uploads = uploads.then(() => add(file, input.closest('li'), focused)).catch(reportError).then(() => {
+      uploads = uploads.then(() => add(file, input.closest('li'), isIdle)).catch((error) => giveUp(file, error)).then(() => {
         unsent.shift();
         status.textContent = '';
         // The new rows have pushed the message out of view, and the button that publishes is always in view.
@@ -133,9 +145,12 @@ function editGallery(gallery) {
     if (event.key !== 'Enter' || input.type !== 'text') return;
     event.preventDefault();
     const next = input.closest('li')?.nextElementSibling;
+    if (input.closest('li details')) next?.querySelector('details')?.setAttribute('open', '');
     if (next) inputIn(next, `[name^=${input.name.split('-')[0]}]`).focus();
     else input.blur();
   });
+
+  gallery.classList.add('scripted');
 }
 
 enhance('[data-upload]', editGallery);

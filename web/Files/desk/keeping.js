@@ -17,6 +17,10 @@ window.addEventListener('beforeunload', () => (isLeaving = true));
 // The page stays after a download, for example.
 window.addEventListener('input', () => (isLeaving = false));
 
+// A page is not opened again under the hands of somebody who has begun to type.
+let hasInput = false;
+window.addEventListener('input', () => (hasInput = true));
+
 /** Opens the page again with a GET request. A reload would ask whether to submit the form again. */
 const openAgain = () => location.replace(location.pathname + location.search);
 
@@ -97,7 +101,7 @@ async function deliverAll() {
 
 /**
  * A form whose input is kept. `isCutOff` says whether its input did not arrive last time; `hold` says that it was not submitted.
- * @typedef {{ form: HTMLFormElement, isTyped: () => boolean, store: () => void, send: () => void, renew: () => void, isCutOff: () => boolean,
+ * @typedef {{ form: HTMLFormElement, store: () => void, send: () => void, renew: () => void, isCutOff: () => boolean,
  *   hold: () => void, submit: (button: HTMLElement | null) => void }} Kept
  */
 
@@ -152,7 +156,6 @@ function keepTyped(form) {
   });
   kept.push({
     form,
-    isTyped: () => isTyped,
     store: () => isTyped && store(),
     send: () => isTyped && send(),
     renew: () => (number.value = newNumber()),
@@ -163,7 +166,8 @@ function keepTyped(form) {
     },
     submit: (button) => {
       isCutOff = false;
-      form.requestSubmit(button);
+      if (button) button.click();
+      else form.submit();
     },
   });
 }
@@ -195,9 +199,10 @@ window.addEventListener('pageshow', async (event) => {
   if (!event.persisted) return;
   const isOther = localStorage.getItem('desk-writer') !== writer;
   document.body.hidden = isOther;
-  if (isOther || (await fetch(location.href, { method: 'HEAD' }).catch(() => null))) openAgain();
   // The old number may be of a text that was saved.
-  else kept.forEach((it) => it.renew());
+  kept.forEach((it) => it.renew());
+  hasInput = false;
+  if (isOther || ((await fetch(location.href, { method: 'HEAD' }).catch(() => null)) && !hasInput)) openAgain();
 });
 
 const done = new URLSearchParams(location.search).get('gjort');
@@ -207,4 +212,4 @@ if (done === 'ute' && localStorage.getItem('desk-shared')) {
   for (const name of Object.keys(localStorage).filter((it) => it.startsWith('desk'))) localStorage.removeItem(name);
 }
 if (writer || done === 'ute') localStorage.setItem('desk-writer', writer);
-if (writer && keep) deliverAll().then((isMissing) => isMissing && !isLeaving && !kept.some((it) => it.isTyped()) && openAgain());
+if (writer && keep) deliverAll().then((isMissing) => isMissing && !isLeaving && !hasInput && openAgain());

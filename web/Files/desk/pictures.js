@@ -18,7 +18,9 @@ async function readPicture(file) {
 async function smaller(file, picture) {
   const widest = 1600;
   if (picture.naturalWidth <= widest && file.size < 1e6 && /\/(jpeg|png|gif|webp)$/.test(file.type)) return file;
-  const scale = Math.min(1, widest / picture.naturalWidth);
+  // A drawing is sharp at any size, and its own is often tiny.
+  const largestScale = file.type === 'image/svg+xml' ? widest / picture.naturalHeight : 1;
+  const scale = Math.min(largestScale, widest / picture.naturalWidth);
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(picture.naturalWidth * scale);
   canvas.height = Math.round(picture.naturalHeight * scale);
@@ -49,8 +51,10 @@ function preparePicture(input) {
   };
   fields.addEventListener('change', askForWords);
   askForWords();
+  fields.classList.add('scripted');
   input.addEventListener('change', async () => {
     const file = input.files?.[0];
+    const isIdle = watchIdle();
     const picture = file ? await readPicture(file) : null;
     if (input.files?.[0] !== file) return; // another one was chosen in the meantime
     if (shown) URL.revokeObjectURL(shown.src);
@@ -68,7 +72,7 @@ function preparePicture(input) {
     picture.alt = '';
     place.replaceChildren(picture);
     input.closest('label')?.after(place);
-    field('alt')?.focus();
+    if (isIdle()) field('alt')?.focus();
     const small = await smaller(file, picture);
     if (small === file || input.files?.[0] !== file) return;
     const chosen = new DataTransfer();

@@ -54,13 +54,18 @@ async function paste(event, into, as) {
   if (address || !needsServer) return;
   event.preventDefault();
   const field = into instanceof HTMLTextAreaElement ? into : null;
-  const now = () => field?.value ?? into.innerHTML;
+  const state = () => {
+    if (field) return [document.activeElement, field.value, field.selectionStart, field.selectionEnd];
+    const { anchorNode, anchorOffset, focusNode, focusOffset } = selected();
+    return [document.activeElement, into.innerHTML, anchorNode, anchorOffset, focusNode, focusOffset];
+  };
   if (field ? field.selectionStart < field.selectionEnd : !selected().isCollapsed) run('delete');
   const start = field ? field.selectionStart : lengthBefore(into);
   run('insertText', plain);
-  const before = now();
+  const before = state();
   const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain, limt: 'ja' }), som: as });
-  if (!clean || now() !== before) return; // somebody went on typing
+  // Everything up to the cursor is replaced, so the plain text stays if somebody has typed or tapped meanwhile.
+  if (!clean || state().some((it, index) => it !== before[index])) return;
   if (field) field.setSelectionRange(start, field.selectionEnd);
   else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, lengthBefore(into), true));
   const [left, right] = [/^\s/, /\s$/].map((it) => (it.test(plain) ? (as ? '&nbsp;' : ' ') : ''));
@@ -116,9 +121,9 @@ function edit(field) {
   const [bold, italic, heading, list, link, marks, looks, where, tools, on, off, failed, noPictures] = (field.dataset.editor ?? '').split('|');
   const label = /** @type {HTMLLabelElement} */ (field.closest('label'));
   const text = /** @type {HTMLElement} */ (label.nextElementSibling);
-  const bar = make('div', { className: 'toolbar', role: 'toolbar', ariaLabel: tools });
+  const bar = make('div', { className: 'toolbar' }, { role: 'toolbar', 'aria-label': tools });
   const below = make('div', { className: 'below' });
-  const said = make('span', { role: 'status' });
+  const said = make('span', {}, { role: 'status' });
   /** @type {string[]} */
   let was = [];
   let isComposing = false;
@@ -169,8 +174,8 @@ function edit(field) {
   const isChanged = () => !text.hidden && parts() !== JSON.stringify(was.map((_, i) => i));
   /** @param {boolean} asItLooks */
   const show = (asItLooks) => {
-    [text.hidden, bar.hidden, field.hidden, toggle.textContent] = [!asItLooks, !asItLooks, asItLooks, asItLooks ? marks : looks];
     run('defaultParagraphSeparator', 'p');
+    [text.hidden, bar.hidden, field.hidden, toggle.textContent] = [!asItLooks, !asItLooks, asItLooks, asItLooks ? marks : looks];
   };
   /**
    * The element around the cursor.
@@ -308,11 +313,11 @@ function edit(field) {
   bar.addEventListener('focusin', ({ target }) => states.forEach(([it]) => (it.tabIndex = it === target ? 0 : -1)));
   label.addEventListener('click', () => text.focus());
   field.form?.addEventListener('formdata', ({ formData }) => isChanged() && formData.set(`${field.name}~html`, parts()));
+  begin();
+  show(!localStorage.getItem('desk-marks'));
   label.after(bar);
   below.append(said);
   text.after(below);
-  begin();
-  show(!localStorage.getItem('desk-marks'));
   if (!text.hidden) field.value = field.defaultValue; // what a browser puts back after a reload is not what the parts are of
 }
 

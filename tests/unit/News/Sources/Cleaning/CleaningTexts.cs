@@ -7,6 +7,8 @@ public class CleaningTexts
 {
     [Theory]
     [InlineData("<p>En</p><p>To</p>", "En\n\nTo")]
+    [InlineData("<ul><li>Ta med <b>niste</b><br></li></ul>", "- Ta med **niste**")]
+    [InlineData("<p><i>Niste<br></i></p>", "*Niste*")]
     [InlineData("En<br>to<br/><br/>tre", "En\\\nto\n\ntre")]
     [InlineData("<p>Kom <b>innom</b> og <i>bli</i> med</p>", "Kom **innom** og *bli* med")]
     [InlineData("<h2>Program</h2><ul><li>Kaffe</li><li>Tur<ul><li>kort</li></ul></li></ul>", "### Program\n\n- Kaffe\n\n- Tur\n\n  - kort")]

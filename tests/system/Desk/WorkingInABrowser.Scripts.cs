@@ -1,0 +1,90 @@
+using Microsoft.Playwright;
+using NetworkBackend.Tests.Site;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>The picker, and scripts that wait or fail.</summary>
+public partial class WorkingInABrowser
+{
+    [BrowserFact]
+    public async Task picks_organisations_by_keyboard_and_keeps_them_as_unsaved_input()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await BeginUpdate(context);
+        await page.Locator(".who summary").First.PressAsync("Enter");
+        foreach (var key in new[] { "Tab", "Space", "Tab", "Space" })
+        {
+            await page.Keyboard.PressAsync(key); // all regional centres, and then not the first
+        }
+
+        await page.GetByRole(AriaRole.Searchbox).FillAsync("KOMMUNE baerum");
+        Assert.Empty(await Axe.Violations(page));
+        await page.RunAndWaitForResponseAsync(
+            () => page.Keyboard.PressAsync("Enter"), it => it.Request.PostData?.Split("spor=").Length == 5);
+        await Go(page, page.Url);
+
+        await Assertions.Expect(page.Locator("[name=spor]:checked")).ToHaveCountAsync(4);
+        await Assertions.Expect(page.GetByLabel("Bærum kommune")).ToBeCheckedAsync();
+        await Assertions.Expect(page.GetByLabel("Spør alle")).Not.ToBeCheckedAsync();
+    }
+
+    [BrowserFact]
+    public async Task keeps_the_text_when_the_cursor_moves_while_a_paste_is_cleaned()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await BeginUpdate(context);
+        var editor = page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" });
+        foreach (var key in new[] { "Control+End", "Control+Home", "Shift+ArrowRight", "Tab" })
+        {
+            await editor.FillAsync("AC");
+            await editor.PressAsync("ArrowLeft");
+            await editor.EvaluateAsync("""
+                (editor) => {
+                  window.convert = () => new Promise((resolve) => (window.answer = resolve));
+                  const clipboardData = new DataTransfer();
+                  clipboardData.setData('text/plain', 'B');
+                  clipboardData.setData('text/html', '<i>B</i>');
+                  editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+                }
+                """);
+
+            await page.Keyboard.PressAsync(key);
+            await page.EvaluateAsync("answer('<p><em>B</em></p>')");
+
+            Assert.Equal((key, "ABC"), (key, await editor.TextContentAsync()));
+        }
+    }
+
+    [BrowserFact]
+    public async Task says_that_scripts_fail_and_publishes_from_the_plain_form()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        await context.AddInitScriptAsync("document.execCommand = URL.createObjectURL = window.Option = undefined");
+        var page = await BeginUpdate(context);
+        var content = SiteFiles.Find("/site/share.jpg")!.Value.Content;
+        FilePayload photograph = new() { Name = "hus.jpg", MimeType = "image/jpeg", Buffer = content };
+        await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("virker ikke i denne nettleseren");
+
+        await page.FillAsync("[name=tittel-nb]", "Uten skript");
+        await page.FillAsync("[name=tekst-nb]", "Det går likevel.");
+        await page.Locator(".who summary").First.ClickAsync();
+        await page.SelectOptionAsync("select[name=spor]", "napha");
+        await page.GetByLabel("Legg til bilde").SetInputFilesAsync(photograph);
+        await Assertions.Expect(page.Locator(".pictures .trouble")).ToContainTextAsync("hus.jpg");
+        await page.GetByLabel("Legg til bilde").SetInputFilesAsync(photograph);
+        await page.FillAsync("[name=alt]", "Et hus");
+        await Press(page, "Publiser");
+
+        await Assertions.Expect(page.Locator(".preview").GetByAltText("Et hus")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator("p.done")).ToContainTextAsync("NAPHA");
+    }
+
+    private async Task<IPage> BeginUpdate(IBrowserContext context)
+    {
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
+        await page.GotoAsync($"{site.Address}/desk/sagatun/saker/ny");
+        return page;
+    }
+}

@@ -1,0 +1,102 @@
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Site;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>The main journeys in the engine of iPhones.</summary>
+[Trait("Size", "long")]
+public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGateway>
+{
+    private const string Editor = "//*[@contenteditable]";
+
+    [WebKitFact]
+    public async Task publishes_a_joint_update_with_bold_text_and_photographs()
+    {
+        var centre = await gateway.Centre();
+        var members = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => gateway.Member()));
+        await using WebKit browser = new();
+        await SignIn(browser, centre);
+        var photograph = Path.Combine(browser.Folder, "tur.jpg");
+        await File.WriteAllBytesAsync(photograph, SiteFiles.Find("/site/share.jpg")!.Value.Content);
+
+        await Open(browser, $"/desk/{centre}/saker/ny");
+        await browser.Type("//*[@name='tittel-nb']", "Tur til fjells");
+        await browser.Click(Editor);
+        await browser.Press("Fet");
+        await browser.Type(Editor, "Niste");
+        await browser.Press("Liste");
+        foreach (var number in new[] { 1, 2 })
+        {
+            await browser.Type("//input[@accept='image/*' and @multiple]", photograph);
+            await browser.Type($"(//input[starts-with(@name, 'alt-')])[{number}]", $"Utsikt {number}");
+        }
+
+        await browser.Click("//*[@class='who']//summary");
+        await browser.Type("//input[@type='search']", members[^1]);
+        await browser.Press($"{members[^1]} *");
+        await browser.Press("Publiser");
+
+        await browser.Find($"//*[@class='done'][contains(., '{members[^1]} er spurt')]");
+        var feed = await gateway.Public.Http.GetStringAsync($"/feeds/centres/{centre}.atom");
+        Assert.Matches("(?s)li&gt;&lt;strong&gt;Niste.*Utsikt 1.*Utsikt 2", feed);
+    }
+
+    [WebKitFact]
+    public async Task signs_a_joint_response()
+    {
+        var centre = await gateway.Centre();
+        var other = await gateway.Centre();
+        using var lead = await Visitor.For(gateway, centre, "leader");
+        await lead.Open($"/desk/{centre}/svar/ny");
+        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Staten"), ("frist", "2099-03-01"), ("sporsmal", "Hva?"));
+        await lead.Press("Begynn å skrive", ("med", other), ("minst", "alle"));
+        var response = lead.Address.Split('?')[0];
+        await lead.Follow("Hva?");
+        await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
+        await lead.Open(response);
+        await lead.Press("Lås teksten");
+        await lead.Press("Be sentrene signere");
+        await using WebKit browser = new();
+        await SignIn(browser, other);
+
+        await browser.Click("//h2[contains(., 'Signer')]/a");
+        await browser.Press("Gi svar");
+
+        await browser.Find("//main[contains(., '1 av 2 har signert')]");
+    }
+
+    [WebKitFact]
+    public async Task signs_a_guest_up()
+    {
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = await gateway.Centre(), kind = "gathering", title = "Kaffe", format = "physical", place = "Hamar",
+            starts = "2099-01-19T12:00", ends = "2099-01-19T14:00", pools = new { physical = new { } },
+        });
+        var id = created.IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);
+        await using WebKit browser = new();
+        await browser.Start();
+
+        await Open(browser, $"/pamelding/{id}");
+        await browser.Type("//*[@name='navn']", "Kari");
+        await browser.Type("//*[@name='kontakt']", "40000000");
+        await browser.Press("Meld meg på");
+
+        await browser.Find("//main[contains(., 'Du har plass')]");
+    }
+
+    private async Task SignIn(WebKit browser, string centre)
+    {
+        await browser.Start();
+        var code = await Visitor.Link(gateway, centre, "leader");
+        await browser.Open($"{gateway.Public.Http.BaseAddress}logg-inn?kode={code}&sprak=nb");
+        await browser.Press("Logg inn");
+        await browser.Find("//h1[. = 'Venter på deg']");
+    }
+
+    private Task Open(WebKit browser, string path) =>
+        browser.Open($"{new Uri(gateway.Public.Http.BaseAddress!, path)}?sprak=nb");
+}
