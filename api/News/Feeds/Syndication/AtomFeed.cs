@@ -110,7 +110,7 @@ internal static class AtomFeed
             Text("title", entry.Title, xml);
             Date("published", entry.Published, xml);
             Date("updated", entry.Updated, xml);
-            Links(entry, request, xml);
+            Links(entry, xml);
             Credits(entry, xml);
             Content(entry, xml);
             Source(news.Centres[0], entry.Updated, request, xml);
@@ -119,27 +119,28 @@ internal static class AtomFeed
         {
             Date("updated", entry.Updated, xml);
             Date("published", entry.Published, xml);
-            Links(entry, request, xml);
+            Links(entry, xml);
             Text("title", entry.Title, xml);
             Content(entry, xml);
             Credits(entry, xml);
         }
 
+        // Pictures come last, or Python's feedparser takes a description for the entry's text.
+        foreach (var figure in entry.Figures)
+        {
+            xml.AddPicture(figure, request.Site);
+        }
+
         xml.Close();
     }
 
-    private static void Links(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    private static void Links(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         // Only one link, in the entry's language, because readers use the first or the last of several. The page links to the other languages.
         xml.Add("link", null, ("rel", "alternate"), ("type", FeedFormat.Html.Type), ("hreflang", entry.Language), ("href", entry.Url));
         if (entry.News?.Via is { } via)
         {
             xml.Add("link", null, ("rel", "via"), ("href", via));
-        }
-
-        foreach (var figure in entry.Figures)
-        {
-            xml.AddPicture(figure, request.Site);
         }
 
         foreach (var file in entry.Enclosures)

@@ -13,7 +13,7 @@ internal static class EntryHtml
     {
         var words = SiteWords.In(language);
         var byline = entry.Byline is { } writer ? $"<p>{Escaped(words.BylineOf(writer))}</p>" : "";
-        return byline + Of(entry.Gallery, site, words);
+        return byline + Of(entry.Figures(), site, words);
     }
 
     public static string Of(IEnumerable<Figure> figures, string site, SiteWords words) =>

@@ -55,7 +55,7 @@ internal static class RssFeed
         if (entry.News is { } news)
         {
             xml.Add("description", description);
-            Details(entry, request, xml);
+            Details(entry, xml);
             Identity(entry, xml);
             xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.Time(modified) : null);
             Source(news, request, xml);
@@ -65,7 +65,13 @@ internal static class RssFeed
         {
             xml.AddIfAny("description", description);
             Identity(entry, xml);
-            Details(entry, request, xml);
+            Details(entry, xml);
+        }
+
+        // Pictures come last, or Python's feedparser takes a description for the entry's text.
+        foreach (var figure in entry.Figures)
+        {
+            xml.AddPicture(figure, request.Site);
         }
 
         xml.Close();
@@ -77,13 +83,8 @@ internal static class RssFeed
         Date("pubDate", entry.Appeared, xml);
     }
 
-    private static void Details(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
+    private static void Details(FeedOutputEntry entry, FeedXmlWriter xml)
     {
-        foreach (var figure in entry.Figures)
-        {
-            xml.AddPicture(figure, request.Site);
-        }
-
         // Most readers know one only: the sound of a podcast.
         if (entry.Enclosures is [var enclosure, ..])
         {

@@ -24,6 +24,8 @@ public class ShowingAGallery(RunningGateway gateway)
             Assert.Matches($"(?s){ids[0]}.*Rettet0.*Fotografen.*{ids[1]}.*Rettet1.*{ids[2]}.*Rettet2", await Body(on, output));
         }
 
+        Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.rss"));
+        Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.atom"));
         Assert.Contains(update, await Body(on, "/nn"), StringComparison.Ordinal);
         (await on.Public.Get($"/pictures/{ids[2]}-480.jpg")).IsStatus(200);
         (await on.Operator.Delete($"/v1/pictures/{ids[0]}")).IsStatus(204);
