@@ -124,7 +124,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Press("Publiser", ("tittel-nb", "Vi prøver"), ("tekst-nb", "Sammen."), ("spor", "eksempel-midt"));
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
         await newcomer.Follow("Midt");
-        var tasks = newcomer.Page.QuerySelectorAll(".tasks h2").Select(it => it.TextContent);
+        var tasks = newcomer.Page.QuerySelectorAll(".tasks h2 a").Select(it => it.TextContent);
         Assert.Contains("Vi prøver", tasks.Take(2));
         await newcomer.Follow("Vi prøver");
         await newcomer.Press("Ja, vi står bak");

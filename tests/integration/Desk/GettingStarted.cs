@@ -24,9 +24,10 @@ public class GettingStarted(RunningGateway gateway)
         await leader.Follow("Venter på deg");
 
         Assert.DoesNotContain("Kom i gang", leader.Text, StringComparison.Ordinal);
+        await leader.Follow("Logg inn uten lenke neste gang");
         Assert.Matches("(?s)etter 12 timer.*bare den som drifter", leader.Text);
         await Visitor.Link(gateway, centre, "leader");
-        await leader.Follow("Venter på deg");
+        await leader.Follow("Meg");
         Assert.Matches(@"Kari\S* kan gi deg en ny lenke", leader.Text);
     }
 }

@@ -93,7 +93,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await it.Asked.Press("Nei", ("ord", words));
 
         await it.Writer.Open($"/desk/{it.Owner}");
-        Assert.Contains(words, it.Writer.Text, StringComparison.Ordinal);
+        Assert.Contains(words, it.Writer.Page.QuerySelector(".notices")!.TextContent, StringComparison.Ordinal);
         await it.Writer.Press("Greit");
         Assert.DoesNotContain(words, it.Writer.Text, StringComparison.Ordinal);
         await it.Writer.Open(it.Item);

@@ -125,7 +125,7 @@ public class WritingJointTexts(RunningGateway gateway)
         {
             (await gateway.Operator.Patch(hearing, new { heldAt = $"2099-03-{day}T10:30" }, anyVersion)).IsStatus(200);
             await desk.Open($"/desk/{speaker}");
-            Assert.Matches($@"(?s)Ny\s*Høringen har fått ny tid.*{day}\. mars 2099 kl\. 10\.30", desk.Text);
+            Assert.Matches($@"(?s)Høringen har fått ny tid.*Ny\s.*{day}\. mars 2099 kl\. 10\.30", desk.Text);
         }
     }
 

@@ -41,22 +41,6 @@ internal static class TaskHelp
                     $"Angrar du på **{words.Discard}**? Sjå under **{words.Bin}**.",
                     $"Did you press **{words.Discard}** by mistake? Look under **{words.Bin}**."],
                 words[
-                    "Bilder og filer må du velge på nytt.",
-                    "Bilde og filer må du velje på nytt.",
-                    "You need to choose pictures and files again."]),
-            new(words[
-                "Skrive på det samme som en annen",
-                "Skrive på det same som ein annan",
-                "Write at the same time as someone else"],
-                words[
-                    "Endrer dere forskjellige steder i teksten, blir alt med.",
-                    "Endrar de ulike stader i teksten, blir alt med.",
-                    "If you change different parts of the text, everything is kept."],
-                words[
-                    "Endrer dere samme sted, viser siden begge tekstene til den som lagrer sist. Hun eller han velger.",
-                    "Endrar de same staden, viser sida begge tekstane til den som lagrar sist. Ho eller han vel.",
-                    "If you change the same part, the one who saves last sees both texts, and chooses."],
-                words[
                     $"**{words.EarlierVersions}** viser hvem som har endret hva. **{words.TakeVersionBack}** henter fram en gammel tekst.",
                     $"**{words.EarlierVersions}** viser kven som har endra kva. **{words.TakeVersionBack}** hentar fram ein gammal tekst.",
                     $"**{words.EarlierVersions}** shows who changed what. **{words.TakeVersionBack}** brings back an old text."]),

@@ -6,14 +6,21 @@ namespace NetworkBackend.Web.Desk.Tasks;
 /// <summary>The order of tasks at the desk. The API keeps the order of deadlines, on which its cursors rely.</summary>
 internal static class TaskOrder
 {
-    /// <summary>Calls to participants, then invitations with the newest update first, then the rest as given.</summary>
+    /// <summary>Calls to participants, then invitations with the newest update first, the rest as given, and notices.</summary>
     public static ImmutableArray<WaitingTask> Sort(IEnumerable<WaitingTask> tasks) =>
         [.. tasks.OrderBy(Rank).ThenByDescending(it => it.UpdateTime)];
 
+    /// <summary>True for a task that only tells of something, and needs no answer.</summary>
+    public static bool IsNotice(WaitingTask task) => task.Type
+        is WaitingTypes.Answered or WaitingTypes.Corrected or WaitingTypes.Reshaped or WaitingTypes.NetworkRemoved
+        or WaitingTypes.Parties or WaitingTypes.Resumed or WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled;
+
     private static int Rank(WaitingTask task) => task.Type switch
     {
-        WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold => 0,
+        WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold or WaitingTypes.RingFirst => 0,
         WaitingTypes.Consent or WaitingTypes.Changed or WaitingTypes.Invitation or WaitingTypes.Membership => 1,
+        WaitingTypes.Application or WaitingTypes.NamedHost or WaitingTypes.NamedPartner => 1,
+        _ when IsNotice(task) => 3,
         _ => 2,
     };
 }

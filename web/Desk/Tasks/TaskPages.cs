@@ -15,7 +15,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Tasks;
 
 /// <summary>The model of the task list.</summary>
-/// <param name="Tasks">The tasks, earliest deadline first.</param>
+/// <param name="Tasks">The tasks, in the <see cref="TaskOrder"/>.</param>
 /// <param name="Unseen">The names of tasks that are new to the caller.</param>
 /// <param name="OffersPasskey">True after a sign-in with a link on a device without a passkey, and for a leader who has none at all.</param>
 public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> Unseen, bool OffersPasskey)
@@ -42,6 +42,12 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>The activities that another organiser has changed.</summary>
     public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } = ImmutableDictionary<ActivityId, ActivityView>.Empty;
 
+    /// <summary>The number of tasks for which the page has no room.</summary>
+    public int Further { get; init; }
+
+    /// <summary>What others have lately written for the members of its networks. The site does not show it.</summary>
+    public ImmutableArray<UpdateSummary> ForMembers { get; init; } = [];
+
     /// <summary>The open networks that the organisation is in.</summary>
     public ImmutableArray<NetworkView> Networks { get; init; } = [];
 }
@@ -50,6 +56,7 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int Most = 100;
+    private const int DaysOfNews = 7;
 
     /// <summary>The answers to further updates show on their own pages.</summary>
     private const int MostAnswered = 20;
@@ -65,26 +72,31 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
-        var tasks = await grains.WaitingQueries.List(it.By, it.Organisation, null, Most, cancellation);
+        var tasks = await grains.WaitingQueries.List(it.By, it.Organisation, null, int.MaxValue, cancellation);
         if (!tasks.Succeeded)
         {
             return await renderer.Desk<TasksPage>(it.At.With(tasks.Refusal), new TaskListModel([], [], false));
         }
 
-        var unseen = await grains.Attention.See(it.By, it.Organisation, [.. tasks.Value.Select(task => task.Name)], cancellation);
+        // Invitations have no deadline, so the query has them last.
+        ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
+        var networks = await Networks(it, cancellation);
+        var unseen = await grains.Attention.See(it.By, it.Organisation, [.. shown.Select(task => task.Name)], cancellation);
         var passkeys = (await grains.KeyQueries.Sessions(it.By, cancellation)).RemoveAll(key => key.Request.Purpose != KeyPurpose.Passkey);
         var isNewDevice = it.Query[DeskResponse.DoneParameter] == "innlogget" && passkeys.All(key => key.Request.Label != DeviceNames.Of(it.Device));
         var offersPasskey = it.By.Person is not null && (isNewDevice || (it.By.Role == Role.Leader && passkeys.IsEmpty));
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
-        return await renderer.Desk<TasksPage>(it.At, new TaskListModel(tasks.Value, unseen, offersPasskey)
+        return await renderer.Desk<TasksPage>(it.At, new TaskListModel(shown, unseen, offersPasskey)
         {
             UnreachedAddress = mail.Trouble == MailTrouble.Failed ? mail.Address : null,
-            Answers = await Answers(it, tasks.Value, cancellation), Offerings = await Offerings(it, tasks.Value, cancellation),
-            Networks = await Networks(it, cancellation),
+            Answers = await Answers(it, shown, cancellation), Offerings = await Offerings(it, shown, cancellation),
+            Further = tasks.Value.Length - shown.Length,
+            Networks = networks,
+            ForMembers = networks.IsEmpty ? [] : await ForMembers(it, networks, cancellation),
             MayPostNews = it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
             Done = it.Query[DeskResponse.DoneParameter],
             FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
-            Reshaped = await Reshaped(it, tasks.Value, cancellation),
+            Reshaped = await Reshaped(it, shown, cancellation),
         });
     }
 
@@ -93,6 +105,19 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var memberships = await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation);
         var joined = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
         return [.. request.At.Site.Networks.Where(it => !it.IsClosed).IntersectBy(joined, it => it.Id)];
+    }
+
+    private async Task<ImmutableArray<UpdateSummary>> ForMembers(
+        DeskRequest request, ImmutableArray<NetworkView> networks, CancellationToken cancellation)
+    {
+        var filter = UpdateFilter.Published with
+        {
+            From = request.At.Site.Now.AddDays(-DaysOfNews),
+            Selection = new() { Networks = [.. networks.Select(it => it.Id)] },
+        };
+        var news = await grains.UpdateQueries.List(request.By, filter, before: null, Most, cancellation);
+        var ofOthers = news.Where(it => it.Update.Owner != request.Organisation && !it.Texts.IsEmpty);
+        return [.. ofOthers.Where(it => it.Update.Content.Audience == Audience.Members)];
     }
 
     private async Task<ImmutableArray<(string, string)>> FirstTasks(DeskContext at, CancellationToken cancellation)

@@ -17,6 +17,13 @@ internal static class TaskWords
             "Ingenting venter på deg nå.", "Ingenting ventar på deg no.", "Nothing is waiting for you just now."];
         public string WeArrangeIt => words[
             "Ja, vi er med og arrangerer", "Ja, vi er med og arrangerer", "Yes, we will help organise"];
+        public string GoodToKnow => words["Til orientering", "Til orientering", "For your information"];
+        public string YouAreIn => words["Nettverk dere er med i", "Nettverk de er med i", "Networks that you are in"];
+        public string HasNoPasskey => words["Du har ingen passnøkkel", "Du har ingen passnøkkel", "You have no passkey"];
+        public string FurtherTasks(int count) => words[
+            $"Når disse er gjort, kommer {count} til.",
+            $"Når desse er gjorde, kjem {count} til.",
+            $"When these are done, you will see {count} more."];
         public string New => words["Ny", "Ny", "New"];
     }
 }

@@ -91,6 +91,7 @@ public class RunningANetwork(RunningGateway gateway)
         await writer.Press("Publiser", ("tittel-nb", "Internt referat"), ("tekst-nb", "Mellom oss."), ("bare-medlemmer", "on"));
         using var reader = await Visitor.For(gateway, network.Member, "leader");
 
+        Assert.Equal("Internt referat", reader.Page.QuerySelector(".notices a")?.TextContent);
         await reader.Follow(network.Id);
         await reader.Follow("Internt referat");
         Assert.Contains("Mellom oss.", reader.Text, StringComparison.Ordinal);
