@@ -7,6 +7,7 @@ using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
+using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
 
@@ -67,6 +68,17 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             ? new(DateOnly.FromDateTime(month), DateOnly.FromDateTime(month.AddMonths(1).AddDays(-1))) { WithRoughTimes = true }
             : AgendaSelection.Coming(at.Today);
         var selection = days with { Part = AgendaPart.Activities, Centres = query.Centre is { } centre ? [centre] : [], Place = near?.Name };
+        if (query is not { Network: null, Member: null })
+        {
+            // This continues the list on the page of a network or member, which has weekly offerings too.
+            Selection owners = new()
+            {
+                Networks = query.Network is { } network ? [network] : [],
+                Members = query.Member is { } member ? [member] : [],
+            };
+            selection = selection with { Selection = owners, Part = days.Part, IsFirstOfEach = true };
+        }
+
         var isPast = query is { IsPast: true, Month: null };
         var found = isPast ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
             : await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);

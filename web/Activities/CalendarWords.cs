@@ -56,6 +56,12 @@ internal static class CalendarWords
             "Et abonnement får med endringer, men kan ligge et døgn etter.",
             "Eit abonnement får med endringar, men kan liggje eit døgn etter.",
             "A subscription picks up changes, but can be a day late."];
+        public string OtherWaysToCalendar => words[
+            "På Android, eller som fil", "På Android, eller som fil", "On Android, or as a file"];
+        public string SubscribeOnComputer => words[
+            "Bruker du Google Kalender, må du abonnere fra en datamaskin. Legg til denne nettadressen:",
+            "Bruker du Google Kalender, må du abonnere frå ei datamaskin. Legg til denne nettadressa:",
+            "If you use Google Calendar, you have to subscribe on a computer. Add this address:"];
         public string DownloadCalendarFile => words["Last ned som fil", "Last ned som fil", "Download as a file"];
         public string FileIsNotUpdated => words[
             "En fil blir ikke oppdatert hvis noe blir flyttet eller avlyst.",

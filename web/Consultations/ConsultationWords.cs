@@ -27,9 +27,9 @@ internal static class ConsultationWords
             "There are no consultations here yet."];
         public string GetInTouch => words["Ta kontakt", "Ta kontakt", "Get in touch"];
         public string ResponsesLead => words[
-            "Når myndighetene spør, svarer sentrene sammen.",
-            "Når styresmaktene spør, svarer sentera saman.",
-            "When the authorities ask, the centres respond together."];
+            "Når myndighetene spør, svarer sentrene sammen. Her er også kronikkene deres.",
+            "Når styresmaktene spør, svarer sentera saman. Her er òg kronikkane deira.",
+            "When the authorities ask, the centres respond together. Their op-eds are here too."];
         public string Deadline => words["Frist", "Frist", "Deadline"];
         public string IsReady => words["Svaret er ferdig", "Svaret er ferdig", "The response is ready"];
         public string AnsweredAt => words["Svart", "Svart", "Sent on"];

@@ -29,6 +29,8 @@ public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipVie
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
 {
+    public static SiteMenuEntry Menu { get; } = new(5, it => it.Networks, it => it.Networks);
+
     public ImmutableArray<string> Roots => ["nettverk", "organisasjoner"];
 
     public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch

@@ -15,6 +15,7 @@ internal static class NetworkWords
         public string Members => words["Hvem er med", "Kven er med", "Who takes part"];
         public string ClosedNetwork => words[
             "Nettverket er avsluttet.", "Nettverket er avslutta.", "The network has ended."];
+        public string ShowAllOf(int count) => words[$"Vis alle {count}", $"Vis alle {count}", $"Show all {count}"];
         public string FormerMembers => words["Hvem var med", "Kven var med", "Who took part"];
         public string NetworkReport => words["Sluttrapport", "Sluttrapport", "Final report"];
         public string Organisations => words["Organisasjoner", "Organisasjonar", "Organisations"];

@@ -127,7 +127,7 @@ internal static class FixedPageWords
             """
             Nettstedet skal kunne brukes av alle: med tastatur, med skjermleser, med stor skrift og på små skjermer. Saker som finnes i lettlest versjon, har en egen knapp.
 
-            Vi følger standarden WCAG 2.2 på nivå AA. I desember 2026 testet vi alle typer sider: med verktøyet axe, med tastatur, med dobbelt så stor skrift og på en skjerm så smal som en liten telefon.
+            Målet er standarden WCAG 2.2 på nivå AA. Programvaren har automatiske tester. De sjekker de fleste typer sider med verktøyet axe og på en skjerm så smal som en liten telefon, og forsiden med dobbelt så stor skrift. De sjekker ikke det sentrene skriver, eller om alt virker med tastatur.
 
             ## Dette mangler
 
@@ -142,7 +142,7 @@ internal static class FixedPageWords
             """
             Nettstaden skal kunne brukast av alle: med tastatur, med skjermlesar, med stor skrift og på små skjermar. Saker som finst i lettlesen versjon, har ein eigen knapp.
 
-            Vi følgjer standarden WCAG 2.2 på nivå AA. I desember 2026 testa vi alle typar sider: med verktøyet axe, med tastatur, med dobbelt så stor skrift og på ein skjerm så smal som ein liten telefon.
+            Målet er standarden WCAG 2.2 på nivå AA. Programvara har automatiske testar. Dei sjekkar dei fleste typar sider med verktøyet axe og på ein skjerm så smal som ein liten telefon, og framsida med dobbelt så stor skrift. Dei sjekkar ikkje det sentera skriv, eller om alt verkar med tastatur.
 
             ## Dette manglar
 
@@ -157,7 +157,7 @@ internal static class FixedPageWords
             """
             Everyone should be able to use this site: with a keyboard, with a screen reader, with large text and on small screens. News that has a version in easy-read Norwegian has a button for it.
 
-            We follow the standard WCAG 2.2 at level AA. In December 2026 we tested every kind of page: with the tool axe, with a keyboard, with text at twice the size and on a screen as narrow as a small phone.
+            The aim is the standard WCAG 2.2 at level AA. The software has automatic tests. They check most kinds of page with the tool axe and on a screen as narrow as a small phone, and the front page with text at twice the size. They do not check what the centres write, or whether everything works with a keyboard.
 
             ## What is missing
 

@@ -42,7 +42,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     private const int MostSuggestions = 5;
     private const int DoorsShown = 3;
 
-    public static SiteMenuEntry Menu { get; } = new(5, it => it.Search, it => it.Search);
+    public static SiteMenuEntry Menu { get; } = new(6, it => it.Search, it => it.Search);
 
     public ImmutableArray<string> Roots => ["sok"];
 

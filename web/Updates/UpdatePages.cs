@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Files;
@@ -139,6 +140,12 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
         var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
         var announced = entry.IsImported ? null : await grains.UpdateQueries.Announced(id, cancellation);
+        if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
+        {
+            // Whoever taps the headline wants the text, and not the sentence that announces it.
+            return new SitePage(null, at.Links.Of(opEd, null));
+        }
+
         var page = await renderer.Render<UpdatePage>(
             at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
             {

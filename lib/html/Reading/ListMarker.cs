@@ -16,6 +16,14 @@ internal sealed partial record ListMarker(bool IsWord, int Level, string Text)
         : Markdown().IsMatch(line) || Numbered().IsMatch(line) ? markdown
         : null;
 
+    /// <summary>The text after the bullet of a line that is known to be in a list; null if it has none.</summary>
+    public static string? AfterBullet(string line) => Of(line) switch
+    {
+        { IsWord: true } marker => marker.Text,
+        _ when line.TrimStart() is ['-' or '–' or '*' or '+', ' ', .. var text] => text.TrimStart(),
+        _ => null,
+    };
+
     /// <summary>Returns the item in Markdown, indented relative to the first item of its list.</summary>
     public string Below(ListMarker first) => $"{new string(' ', 2 * Math.Max(0, Level - first.Level))}- {Text}";
 

@@ -65,7 +65,7 @@ public class ConnectingAProgram(RunningGateway gateway)
         {
             receiver.Answers = _ => Task.FromResult(status);
             await program.Post($"/v1/webhooks/{webhook.Text("id")}/test", null);
-            await leader.Follow("Programmer");
+            await leader.Follow("API-nøkler");
             Assert.Equal(status == 500, leader.Text.Contains("får ikke beskjed", StringComparison.Ordinal));
         }
     }
@@ -83,7 +83,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     private async Task<Visitor> Leader(string centre)
     {
         var leader = await Visitor.For(gateway, centre, "leader");
-        await leader.Follow("Programmer");
+        await leader.Follow("API-nøkler");
         return leader;
     }
 

@@ -181,6 +181,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Press("Publiser, og åpne påmeldingen");
         var id = Id(network);
         await Shows(title, $"/nettverk/{id}", $"/calendars/networks/{id}.ics", $"/del?list=activities&network={id}");
+        await Shows(title, $"/aktiviteter?nettverk={id}");
     }
 
     private Task Arrives(string title, string network) =>

@@ -28,7 +28,6 @@ public partial class WorkingInABrowser
         await lead.Sees("Kronikken er trykt og offentlig");
         await lead.Page.GotoAsync($"{site.Address}/nettverk/knutepunkt");
         await lead.Follow("Kronikk: Ingen blir frisk alene");
-        await lead.Follow("Les kronikken");
         await lead.Sees("c. arbeid");
         await lead.Sees("4 har skrevet under");
 

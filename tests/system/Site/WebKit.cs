@@ -12,7 +12,8 @@ internal sealed class WebKit : IAsyncDisposable
     public const string Screen = "/usr/bin/Xvfb";
 
     private readonly List<Process> processes = [];
-    private readonly HttpClient http = new() { BaseAddress = new($"http://127.0.0.1:{Ports.Take()}") };
+    private readonly HttpClient http =
+        new(new SocketsHttpHandler(), disposeHandler: true) { BaseAddress = new($"http://127.0.0.1:{Ports.Take()}") };
     private string session = "/session";
 
     /// <summary>The browser's home, which is deleted with it.</summary>

@@ -6,6 +6,7 @@ using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Pictures;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Weekly;
@@ -66,6 +67,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         var (words, site, contact) = (at.Words, at.Site.Words, centre.Profile.Contact ?? CentreContact.None);
         var profile = centre.Profile with { Contact = hours is null ? contact : contact with { Telephone = hours.Telephone, Address = hours.Address } };
         var hasHoursAsText = contact.OpeningHours is not null || hours is not { Week.Times.IsEmpty: false };
+        var regional = Field.Checkbox(words.RegionalCentre, "regionalt", profile.Kind == CentreKind.Regional);
         Form<CentreProfile> form = new(profile)
         {
             Version = centre.Version, Stream = ("centre", centre.Id.Value), History = new(ProfileVersions.Name, centre.Id.Value), IsPublic = true,
@@ -76,6 +78,8 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
             .Text(CentreProfileFields.Summary, words.WhatYouDo, "om")
             .Folded(words.MoreAboutCentre)
             .Text(CentreProfileFields.Name, words.TheirName, "navn")
+            .Add(at.By.IsOperator ? regional : null,
+                (it, typed) => it with { Kind = typed.Has(regional.Name) ? CentreKind.Regional : CentreKind.Local })
             .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
             .Text(CentreProfileFields.ContactEmail, site.Email, "epost")
             .Text(CentreProfileFields.Site, site.OwnSite, "nettsted")

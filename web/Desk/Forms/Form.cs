@@ -7,7 +7,6 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Desk.Forms;
 
@@ -138,7 +137,7 @@ public sealed class Form<T>(T stored) : Form where T : class
     {
         var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language]));
         return Add(
-            Field.Checkboxes(at.Site.Words.Topics, "tema", topics, ticked),
+            Field.Checkboxes(at.Words.WhichTopics, "tema", topics, ticked),
             (record, request) => bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.Form["tema"].Contains)]));
     }
 

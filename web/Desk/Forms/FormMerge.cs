@@ -68,9 +68,9 @@ internal static class FormMerge
 
     /// <summary>
     /// Scripts for release 0.4 can send the version instead of digests, and untick boxes by leaving them out. They know
-    /// no tags, and send <c>skribenter</c> if they choose the writers of a section.
+    /// neither tags nor the kind of a centre, and send <c>skribenter</c> if they choose the writers of a section.
     /// </summary>
     private static bool HasBoxesWithoutDigest(DeskRequest request, Form stored, Field field) =>
         request.Has(stored.VersionName) && !request.Has(Base)
-            && field.Name switch { "emneord" => false, "skriver" => request.Has("skribenter"), _ => true };
+            && field.Name switch { "emneord" or "regionalt" => false, "skriver" => request.Has("skribenter"), _ => true };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Members;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 
@@ -12,6 +13,9 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     public const string AllRegional = "regionale";
 
     private const int MostSuggestions = 8;
+
+    /// <summary>Leaves room for recent partners, however many centres are regional.</summary>
+    private const int MostRegional = 5;
 
     /// <summary>How many updates are searched for partners. Activities and joint texts are announced by updates.</summary>
     private const int RecentUpdates = 30;
@@ -57,7 +61,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         var region = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile.Region;
         var neighbours = at.Site.Centres.Where(it => region is not null && it.Profile.Region == region);
         var known = recent.Concat(neighbours.Select(it => it.Id));
-        return all.Where(it => it.IsRegional)
+        return all.Where(it => it.IsRegional).Take(MostRegional)
             .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
             .Union(all.OrderBy(it => it.IsUnattended));
     }
@@ -70,7 +74,8 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
             return [];
         }
 
-        var filter = UpdateFilter.Published with { Centre = own };
+        Selection selection = at.IsMember ? new() { Members = [own] } : new() { Centres = [own] };
+        var filter = UpdateFilter.Published with { Selection = selection };
         var updates = await at.Grains.UpdateQueries.List(at.By, filter, before: null, RecentUpdates, CancellationToken.None);
         return [.. updates.SelectMany(it => it.Update.Centres).Select(it => it.Id)];
     }

@@ -116,9 +116,9 @@ public sealed record DeskRequest(
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
     public string? LineOrNull(string name, int longest = 200) => Line(name, longest) is { Length: > 0 } line ? line : null;
 
-    /// <summary>Returns a URL, and adds <c>https://</c> if the scheme is missing; null if the field is empty.</summary>
+    /// <summary>Returns a URL, and adds <c>https://</c> before a host name; null if the field is empty.</summary>
     public string? Address(string name, int longest = 2000) =>
-        LineOrNull(name, longest) is { } typed ? typed.Contains("://", StringComparison.Ordinal) ? typed : $"https://{typed}" : null;
+        LineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
 
     /// <summary>Returns an e-mail address without what came along when it was pasted; null if the field is empty.</summary>
     public string? Email(string name) => LineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;

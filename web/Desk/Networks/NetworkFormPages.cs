@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
+using NetworkBackend.Html;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Centres;
@@ -53,7 +54,15 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         var period = Field.Group(
             words.NetworkPeriod, Field.Date(words.NetworkBegins, "fra", profile.From), Field.Date(words.NetworkEnds, "til", profile.To));
 
-        Form<NetworkProfile> form = new(profile) { Version = saved?.Version ?? 0, Stream = ("network", $"{saved?.Id}"), IsPublic = true };
+        // The field for a contact asks for an address, so that needs no question about personal data.
+        var contact = at.Form["kontakt"].ToString();
+        Form<NetworkProfile> form = new(profile)
+        {
+            Version = saved?.Version ?? 0,
+            Stream = ("network", $"{saved?.Id}"),
+            IsPublic = true,
+            Known = EmailAddressFinder.In(contact).Select(it => contact.Substring(it.Start, it.Length)),
+        };
         return form
             .Text(NetworkProfileFields.Name, words.TheirName, "navn")
             .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")

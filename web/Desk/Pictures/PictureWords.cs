@@ -51,6 +51,8 @@ internal static class PictureWords
             "Logoen vises alltid hel, på hvit bakgrunn.",
             "Logoen blir alltid vist heil, på kvit bakgrunn.",
             "The logo is always shown whole, on white."];
+        public string CreditAndMore => words[
+            "Fotograf og flere valg", "Fotograf og fleire val", "Photographer and more options"];
         public string AnotherPicture => words["Velg et annet bilde", "Vel eit anna bilde", "Choose another picture"];
         public string RemovePicture => words["Ta bort bildet", "Ta bort bildet", "Remove the picture"];
         public string WhatItShows => words[

@@ -9,7 +9,7 @@ internal static class ProgramWords
 {
     extension(DeskWords words)
     {
-        public string ConnectedPrograms => words["Programmer", "Program", "Programs"];
+        public string ConnectedPrograms => words["API-nøkler", "API-nøklar", "API keys"];
         public string ProgramsLead => words[
             "Med en nøkkel kan nettstedet deres eller et annet program gjøre en jobb her for dere.",
             "Med ein nøkkel kan nettstaden dykkar eller eit anna program gjere ein jobb her for dykk.",

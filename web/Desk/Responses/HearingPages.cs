@@ -7,7 +7,6 @@ using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Selections;
-using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
@@ -40,7 +39,7 @@ public sealed record ConsultationFormModel(
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
 internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Site.Words.Responses)
+    public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Words.JointTexts)
     {
         Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
         IsFor = _ => true,

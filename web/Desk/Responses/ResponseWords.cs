@@ -46,10 +46,7 @@ internal static class ResponseWords
             "Andre senter svarer på denne høyringa.",
             "Other centres are responding to this consultation."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
-        public string WhoTakesPart => words[
-            "Hvem er med? Ta bort krysset ved dem som ikke skal være med",
-            "Kven er med? Ta bort krysset ved dei som ikkje skal vere med",
-            "Who takes part? Untick those who should not"];
+        public string WhoTakesPart => words["Hvem er med?", "Kven er med?", "Who takes part?"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
         public string WaitsForAnswer => words[
             "venter på svar fra dere", "ventar på svar frå dykk", "waiting for your reply"];

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Html.Reading;
 using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Operation;
 using NetworkBackend.Web.Desk.Words;
@@ -20,7 +21,7 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
         IEnumerable<string> lines, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
     {
         HashSet<OrganisationId> added = [];
-        foreach (var line in lines.Select(it => Read(it, usualKind, known, words)).Distinct())
+        foreach (var line in lines.Where(it => !Heading().IsMatch(it)).Select(it => Read(it, usualKind, known, words)).Distinct())
         {
             var isNew = line is { Exists: false, Problem: null };
             yield return isNew && !added.Add(line.Id) ? line with { Problem = words.AddressIsTaken } : line;
@@ -31,10 +32,10 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
     private static ListedOrganisation Read(
         string line, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
     {
-        var cells = Cells(ListMarker().Replace(line, ""), words);
+        var cells = Cells(ListMarker.AfterBullet(line) ?? ListMarker.Numbered().Replace(line, "").TrimStart(), words);
         var name = cells[0];
         MemberProfile profile = new(usualKind, name, OrganisationNumber: null, Municipality: null);
-        if (known.FirstOrDefault(it => IsSame(it.Value, name)) is { Value: not null } existing)
+        if (known.FirstOrDefault(it => IsSame(Tidy(it.Value), name)) is { Value: not null } existing)
         {
             return new(existing.Key, profile, Exists: true);
         }
@@ -50,9 +51,13 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
             {
                 profile = profile with { Kind = kind };
             }
-            else if (IsNumber(cell))
+            else if (OrganisationNumber.IsValid(OrganisationNumber.Normalise(cell)))
             {
                 profile = profile with { OrganisationNumber = cell };
+            }
+            else if (IsNumber(cell))
+            {
+                return new(id, profile, Problem: words.RefusalOf("member.organisation_number"));
             }
             else
             {
@@ -63,7 +68,7 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
         return new(id, profile, Problem: known.ContainsKey(id) ? words.AddressIsTaken : null);
     }
 
-    /// <summary>A name may have a comma, so a comma only separates a kind or a number from it.</summary>
+    /// <summary>A name may have a comma, so commas separate cells only from the first kind or number on.</summary>
     private static List<string> Cells(string line, DeskWords words)
     {
         List<string> cells = [.. line.Split([';', '\t'])];
@@ -71,7 +76,8 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
         {
             var comma = cells[0].LastIndexOf(',');
             var last = Tidy(cells[0][(comma + 1)..]);
-            if (last.Length > 0 && KindOf(last, words) is null && !IsNumber(last))
+            var afterName = cells[0].Split(',').Skip(1).Select(Tidy);
+            if (last.Length > 0 && !afterName.Any(it => KindOf(it, words) is not null || IsNumber(it)))
             {
                 break;
             }
@@ -85,7 +91,7 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 
     private static string Tidy(string cell)
     {
-        var text = Spaces().Replace(cell, " ").Trim();
+        var text = Spaces().Replace(cell, " ").Trim().Normalize();
         return text is ['"', .. var quoted, '"'] ? quoted.Replace("\"\"", "\"", StringComparison.Ordinal) : text;
     }
 
@@ -97,9 +103,13 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 
     private static bool IsSame(string one, string other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"[\s\p{Cc}]+")]
+    [GeneratedRegex(@"[\s\p{Cc}\uFFFE]+")]
     private static partial Regex Spaces();
 
-    [GeneratedRegex(@"^\s*([-–*•·]|\d+[.)])\s+")]
-    private static partial Regex ListMarker();
+    /// <summary>A line that ends with a colon, or begins with the usual title of a column of names.</summary>
+    [GeneratedRegex(
+        @":\s*$|^\W*(na[vm]n|name|kommun(e|er|ar|ena[vm]n)|organisasjon(er|ar|sna[vm]n)?|medlem(mer|mar)?"
+            + @"|virksomhet|organisations?|members?)""?\s*([;,\t]|$)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Heading();
 }

@@ -25,6 +25,10 @@ internal static class OrganisationListWords
             "Kind, where the line does not say"];
         public string CheckOrganisations => words["Se over listen", "Sjå over lista", "Check the list"];
         public string AddOrganisations => words["Legg til de nye", "Legg til dei nye", "Add the new ones"];
+        public string AddingIsPermanent => words[
+            "Hver organisasjon får en offentlig side, og kan ikke slettes etterpå.",
+            "Kvar organisasjon får ei offentleg side, og kan ikkje slettast etterpå.",
+            "Each organisation gets a public page, and cannot be deleted afterwards."];
         public string IsThereAlready => words["Er lagt til", "Er lagd til", "Added"];
         public string AddressIsTaken => words[
             "Navnet ligner for mye på et annet. Legg til denne for seg.",

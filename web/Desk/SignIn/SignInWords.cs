@@ -15,7 +15,20 @@ internal static class SignInWords
             "Dere har ingen annen leder, så bare den som drifter nettstedet, kan gi deg en ny lenke.",
             "De har ingen annan leiar, så berre den som driftar nettstaden, kan gi deg ei ny lenke.",
             "You have no other leader, so only the site’s operator can give you a new link."];
-        public string WhomToContact => words["Kontakt nettverket", "Kontakt nettverket", "Contact the network"];
+        public string NoLeaderCanHelp => words[
+            "Har du ingen leder å spørre?", "Har du ingen leiar å spørje?", "Do you have no leader to ask?"];
+        public string CoordinatorsKnow => words[
+            "Kontakt en av koordinatorene i nettverket:",
+            "Kontakt ein av koordinatorane i nettverket:",
+            "Contact one of the network’s coordinators:"];
+        public string AskWhoSentTheLink => words[
+            "Kontakt den som sendte deg den første lenken.",
+            "Kontakt den som sende deg den første lenka.",
+            "Contact the person who sent you your first link."];
+        public string NameAContact => words[
+            "Skriv hvem folk kan kontakte i nettverket. Ledere som ikke kommer inn, får se det.",
+            "Skriv kven folk kan kontakte i nettverket. Leiarar som ikkje kjem inn, får sjå det.",
+            "Say whom people can contact in the network. Leaders who are locked out will see it."];
         public string WithoutPasskey => words[
             "Uten passnøkkel trenger du en ny lenke etter 12 timer for å se hvem som kommer, signere, legge til kolleger eller lage passnøkkelen.",
             "Utan passnøkkel treng du ei ny lenke etter 12 timar for å sjå kven som kjem, signere, leggje til kollegaer eller lage passnøkkelen.",

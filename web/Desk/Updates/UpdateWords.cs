@@ -22,9 +22,9 @@ internal static class UpdateWords
         public string AllRegional => words[
             "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Ask all the regional centres"];
         public string ChooseCentres => words[
-            "Spør andre sentre om de står bak",
-            "Spør andre senter om dei står bak",
-            "Ask other centres to stand behind it"];
+            "Spør andre om de står bak",
+            "Spør andre om dei står bak",
+            "Ask others to stand behind it"];
         public string TranslationsAreUnchanged(string languages) => words[
             $"Du endret originalen, men ikke teksten på {languages}. Se om den fortsatt stemmer.",
             $"Du endra originalen, men ikkje teksten på {languages}. Sjå om han framleis stemmer.",

@@ -72,6 +72,11 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         "Noko på sida verkar ikkje i denne nettlesaren. Du kan framleis sende skjemaet. Sjå etter at alt kom med.",
         "Something on this page does not work in this browser. You can still send the form. Check that nothing is missing."];
     public string MoreChoices => this["Flere valg", "Fleire val", "More options"];
+    public string WhichTopics => this[
+        "Hvilke sider ved recovery handler det om?",
+        "Kva sider ved recovery handlar det om?",
+        "Which sides of recovery is it about?"];
+    public string JointTexts => this["Felles tekster", "Felles tekstar", "Joint texts"];
     public string Tags => this["Emneord, så folk finner det", "Emneord, så folk finn det", "Tags, so people can find it"];
     public string OtherTags => this[
         "Andre emneord, med komma mellom", "Andre emneord, med komma mellom", "Other tags, separated by commas"];

@@ -18,7 +18,7 @@ internal static class HtmlPages
     public static byte[] Of(FeedOutput output)
     {
         var words = SiteWords.In(output.Words.Language);
-        var main = Top(output.Title, output.Request.FirstPage);
+        StringBuilder main = new($"<h1>{HtmlEncode(output.Title)}</h1>\n");
         foreach (var entry in output.Entries)
         {
             main.Append(entry.Listed is { } item ? Card(item, words) : Article(entry, output.Words));
@@ -31,6 +31,7 @@ internal static class HtmlPages
             { IsNews: false, Entries: [] } => $"<p>{words.NothingSelected}</p>\n",
             _ => "",
         });
+        main.Append(OtherFormats(output.Request.FirstPage));
         return Page(words.Language, output.Title, Alternates(output.Title, output.Request.FirstPage), main.ToString());
     }
 
@@ -62,6 +63,7 @@ internal static class HtmlPages
             <p><a class="button quiet" href="{subscription}">{site.Subscribe}</a></p>
             <p class="small">{site.SubscriptionMeans}
             <a type="text/calendar" href="{calendar}">{site.DownloadCalendarFile}</a>. {site.FileIsNotUpdated}</p>
+            <p class="small">{site.SubscribeOnComputer} <code>{HtmlEncode(addresses.Site + calendar)}</code></p>
             <h2>{says.Email}</h2>
             <p>{says.EmailText} <a href="{links.Centres}">{says.EmailLink}</a></p>
             <details><summary>{says.Less}</summary>
@@ -87,8 +89,7 @@ internal static class HtmlPages
 
     private static string NameOf(FeedFormat format) => format == FeedFormat.Rss ? "RSS" : format == FeedFormat.Atom ? "Atom" : "JSON Feed";
 
-    /// <summary>The title, and links to the other formats.</summary>
-    private static StringBuilder Top(string title, Func<FeedFormat, string> self) => new StringBuilder($"<h1>{HtmlEncode(title)}</h1>\n<p>")
+    private static StringBuilder OtherFormats(Func<FeedFormat, string> self) => new StringBuilder("<p>")
         .AppendJoin(" · ", FeedFormat.Subscribable.Select(it => $"<a type=\"{it.Type}\" href=\"{HtmlEncode(self(it))}\">{NameOf(it)}</a>"))
         .Append("</p>\n");
 

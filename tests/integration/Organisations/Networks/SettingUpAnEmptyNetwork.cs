@@ -36,7 +36,26 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await PublishTogether(links);
         await admin.Open("/drift");
         Assert.DoesNotContain("første innlogging", admin.Text, StringComparison.Ordinal);
+        await NameAContact(admin);
         await ManageAnotherNetwork(admin);
+
+        await admin.Open($"/desk/{ids[0]}/senteret");
+        await admin.Press("Lagre", ("regionalt", "on"));
+        Assert.Equal("regional", (await gateway.Public.Get($"/v1/centres/{ids[0]}")).Text("kind"));
+    }
+
+    private async Task NameAContact(Visitor admin)
+    {
+        using Visitor lockedOut = new(gateway.Public.Http.BaseAddress!);
+        await lockedOut.Open("/logg-inn");
+        Assert.Contains(centres[0], lockedOut.Text, StringComparison.Ordinal);
+
+        await admin.Follow("Skriv hvem folk kan kontakte i nettverket. Ledere som ikke kommer inn, får se det.");
+        await admin.Press("Lagre", ("kontakt", "Skriv til kari.nordmann@nettverket.example"));
+        await admin.Open("/drift");
+
+        await lockedOut.Open("/logg-inn");
+        Assert.Contains("kari.nordmann@nettverket.example", lockedOut.Text, StringComparison.Ordinal);
     }
 
     private static string? NextStep(Visitor admin) => admin.Page.QuerySelector("[aria-current=step] a")?.TextContent;

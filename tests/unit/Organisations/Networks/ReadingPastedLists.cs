@@ -13,8 +13,20 @@ public class ReadingPastedLists
     [InlineData("\"Lia, Nord\",\"Kommune\",", "Lia, Nord", "municipality", null)]
     [InlineData("\"Laget\";;", "Laget", "ngo", null)]
     [InlineData("Rådet for Møre, Romsdal og Lia", "Rådet for Møre, Romsdal og Lia", "ngo", null)]
+    [InlineData("\uF0B7\tLaget", "Laget", "ngo", null)]
+    [InlineData("2.\tA\u030Asen", "Åsen", "ngo", null)]
+    [InlineData("Kommuneforbundet", "Kommuneforbundet", "ngo", null)]
     public void keeps_kind_number_and_quotes_out_of_a_name(string line, string name, string kind, string? number) =>
         Assert.Equal(new MemberProfile(kind, name, number, Municipality: null), Assert.Single(Read(line)).Profile);
+
+    [Fact]
+    public void skips_headings() => Assert.Empty(Read("Navn", "Kommuner:", "\"Namn\",\"Slag\"", "Kommune\tOrg.nr."));
+
+    [Theory]
+    [InlineData("Lia,Kommune,Innlandet")]
+    [InlineData("Lia;910000005")]
+    public void names_an_unknown_cell_or_a_wrong_number_before_adding(string line) =>
+        Assert.NotNull(Assert.Single(Read(line)).Problem);
 
     [Fact]
     public void counts_a_repeated_organisation_once_and_names_a_clash_of_ids() =>
@@ -25,6 +37,9 @@ public class ReadingPastedLists
     [InlineData("• Håp|• Jobb", "Håp|Jobb")]
     [InlineData("1. linje styrkes|Jobb", "1. linje styrkes|Jobb")]
     [InlineData("3. Håp|4. Jobb", "3. Håp|4. Jobb")]
+    [InlineData("\uF0B7\tHåp|\uF0B7 Jobb", "Håp|Jobb")]
+    [InlineData("a) Håp|b) Jobb", "Håp|Jobb")]
+    [InlineData("Vi skal:|1. Håpe|2. Jobbe", "Håpe|Jobbe")]
     public void numbers_goals_once(string pasted, string shown) =>
         Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutLabels([.. pasted.Split('|')])));
 
