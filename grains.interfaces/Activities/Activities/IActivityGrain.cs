@@ -46,6 +46,19 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Changes the activity. <paramref name="basedOn"/> is its expected revision, or null for any. For organisers.</summary>
     [Alias("change")] Task<Outcome<ActivityView>> Change(Command command, long? basedOn, ActivityChange change, CancellationToken cancellation);
 
+    /// <summary>
+    /// <see cref="Change"/> and <see cref="Reshape"/> as one decision. The reason may be empty if no participant is
+    /// affected. Seats, place and link come from the change: a place in the shape only says that staff confirm it.
+    /// </summary>
+    [Alias("save")]
+    Task<Outcome<ActivityView>> Save(
+        Command command, long? basedOn, ActivityChange change, ShapeChange shape, CancellationToken cancellation);
+
+    /// <summary>Returns what <see cref="Save"/> would do to the participants, and changes nothing.</summary>
+    [Alias("preview-save")]
+    Task<Outcome<ShapeOutcome>> PreviewSave(
+        Caller by, ActivityChange change, ShapeChange? shape, CancellationToken cancellation);
+
     /// <summary>Returns the participants who would be told of a change, and changes nothing. Empty if it would be refused.</summary>
     [Alias("affected-by")]
     Task<ImmutableArray<AffectedParticipant>> AffectedBy(Caller by, ActivityChange change, CancellationToken cancellation);

@@ -223,6 +223,10 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
     [Alias("calendar-of")] Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
 
+    /// <summary>Says whether people would find an activity at this place.</summary>
+    [Alias("check-place")]
+    Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation);
+
     /// <summary>Returns what a centre should say more about. Empty for others than its staff.</summary>
     [Alias("unclear")] Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
 

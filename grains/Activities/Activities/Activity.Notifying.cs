@@ -3,6 +3,7 @@ using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
@@ -31,6 +32,19 @@ internal sealed partial record Activity
 
         var difference = ScheduleComparison.Of(before, With(events).PlacedIn(surroundings), now, isPlaceCorrection);
         return decision with { Events = [.. events, .. Notices(events, difference, by.Organisation, now)] };
+    }
+
+    /// <summary>Refuses a change of shape that would tell participants, but not why.</summary>
+    public Refusal? LacksReason(
+        Decision<ActivityEvent> decision, string reason, CommandChecks checks, DateTimeOffset now)
+    {
+        if (reason.Length > 0 || !decision.Events.Any(it => it is ActivityReshaped))
+        {
+            return null;
+        }
+
+        var tells = checks.Apply(this, decision, now).Events.Any(it => it is ParticipantsNotified);
+        return tells ? ActivityRefusals.NoReason : null;
     }
 
     /// <summary>Follows a change to a house or an offering.</summary>

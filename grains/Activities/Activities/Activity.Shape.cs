@@ -43,20 +43,108 @@ internal sealed partial record Activity
         var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
         var reshaped = !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
             ? edited.Then(_ => CorrectReason(reasonHash, now))
-            : edited.Then(events => With(events).ChangeShape(by, change, reasonHash, hasOtherPlace, now));
+            : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
         return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now));
     }
 
-    private Decision<ActivityEvent> ChangeShape(Caller by, ShapeChange change, string reasonHash, bool hasOtherPlace, DateTimeOffset now)
+    /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
+    public Decision<ActivityEvent> Save(
+        Caller by, long? basedOn, ActivityChange change, ShapeChange shape, string reasonHash, ActivityContext context,
+        DateTimeOffset now)
+    {
+        if ((ForOrganisers(by) ?? Stale(basedOn) ?? ShapeChangeFields.All.Check(shape)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (shape.Location is not null)
+        {
+            // Staff have said whose house it is, so that is not inferred from the address.
+            context = context with { Surroundings = Surroundings.None };
+        }
+
+        var profile = change.ProfileFrom(Facts!.Profile) ?? Facts.Profile;
+        var hasOtherPlace = !change.IsPlaceCorrection
+            && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
+        var seats = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares).Seats : null;
+        var needsComingDay = Phase == ActivityPhase.Open && shape.To != Shape;
+        var schedule = ScheduleWith(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
+        var hasOtherDays = schedule.Value is { } facts
+            && !PlannedDays.Meetings(facts.Times, facts.Programme).SequenceEqual(Schedule.Meetings);
+        var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHalt.None;
+        var reshapes = shape.To != Shape
+            || shape is not { Starts: null, Ends: null, Days.IsEmpty: true }
+            || (IsPublic && seats is not null && TakesSeats(seats))
+            || (isExplained && (hasOtherPlace || hasOtherDays));
+        if (!reshapes)
+        {
+            var edited = Change(by, basedOn, change, context, now);
+            return shape.Reason.Length == 0 ? edited : edited.Then(_ => CorrectReason(reasonHash, now));
+        }
+
+        shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
+        return ChangeShape(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
+            .Then(events => With(events).ChangeAfterShape(by, change, context, now))
+            .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now));
+    }
+
+    private Decision<ActivityEvent> ChangeAfterShape(
+        Caller by, ActivityChange change, ActivityContext context, DateTimeOffset now)
+    {
+        var edited = Change(by, basedOn: null, change with { Pools = null }, context, now);
+        if (edited.Refusal is not null || change.Programme is null || edited.Events.Any(it => it is ActivityChanged))
+        {
+            return edited;
+        }
+
+        // The shape has brought the new programme, but versions and erasure go by this event.
+        return edited.Then(_ => new ActivityChanged(Facts!, Rules, now));
+    }
+
+    /// <summary>A new programme has to fit the new times, and the old one need not.</summary>
+    private Outcome<ActivityFacts> ScheduleWith(
+        ShapeChange shape, ImmutableArray<ProgrammeSession>? programme, bool needsComingDay, DateTimeOffset now)
+    {
+        if (programme is null)
+        {
+            return Schedule.Rescheduled(shape, needsComingDay, now);
+        }
+
+        var withoutProgramme = Schedule with { Facts = Facts! with { Programme = [] } };
+        var moved = withoutProgramme.Rescheduled(shape, needsComingDay, now);
+        if (!moved.Succeeded)
+        {
+            return moved;
+        }
+
+        var (planned, refusal) = ActivityDraft.FactsOf(Facts.Profile, time: null, moved.Value.Times, programme, []);
+        var facts = moved.Value with { Programme = planned?.Programme ?? [] };
+        refusal ??= Schedule.DropsAttendedDay(facts, now) ?? CheckLimits(facts);
+        return refusal is null ? facts : refusal;
+    }
+
+    private Decision<ActivityEvent> ChangeShapeWithReason(
+        Caller by, ShapeChange change, string reasonHash, bool hasOtherPlace, DateTimeOffset now)
+    {
+        if (Phase < ActivityPhase.Held && string.IsNullOrWhiteSpace(change.Reason))
+        {
+            return ActivityRefusals.NoReason;
+        }
+
+        var schedule = Schedule.Rescheduled(change, needsComingDay: Phase == ActivityPhase.Open, now);
+        return ChangeShape(by, change, schedule, reasonHash, hasOtherPlace, now);
+    }
+
+    private Decision<ActivityEvent> ChangeShape(
+        Caller by, ShapeChange change, Outcome<ActivityFacts> schedule, string reasonHash, bool hasOtherPlace,
+        DateTimeOffset now, DateTimeOffset? newSharesUntil = null)
     {
         var halts = change.To is ActivityShape.Postponed or ActivityShape.Cancelled;
-        var schedule = Schedule.Rescheduled(change, needsComingDay: Phase == ActivityPhase.Open, now);
         var times = schedule.Value?.Times;
         var format = change.To switch { ActivityShape.Physical => ActivityFormat.Physical, ActivityShape.Digital => ActivityFormat.Digital,
             ActivityShape.Hybrid => ActivityFormat.Hybrid, _ => Format };
-        var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now));
+        var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now) ?? newSharesUntil);
         var refusal = Phase >= ActivityPhase.Held ? ActivityRefusals.IsOver
-            : string.IsNullOrWhiteSpace(change.Reason) ? ActivityRefusals.NoReason
             : schedule.Refusal ?? unplanned ?? UnseatsWhoAttended(seats!)
                 ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
         if (refusal is not null)
@@ -73,8 +161,12 @@ internal sealed partial record Activity
         };
         var isSameShape = Halt == With(reshaped).Halt && format == Format && !isRescheduled && !hasOtherPlace;
         reshaped = reshaped with { Told = isSameShape ? null : OrganisersBesides(by) };
-        return isSameShape && seats == Planned ? CorrectReason(reasonHash, now)
-            : Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
+        if (isSameShape && seats == Planned)
+        {
+            return change.Reason.Length == 0 ? Decision.AlreadySo : CorrectReason(reasonHash, now);
+        }
+
+        return Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
     }
 
     private ImmutableArray<OrganisationId>? OrganisersBesides(Caller by) =>

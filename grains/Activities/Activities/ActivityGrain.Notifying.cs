@@ -9,15 +9,29 @@ namespace NetworkBackend.Activities;
 /// <summary>Who hears of a change, and whom organisers have to contact themselves.</summary>
 internal sealed partial class ActivityGrain
 {
-    public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(Caller by, ActivityChange change, CancellationToken cancellation)
+    public async Task<Outcome<ShapeOutcome>> PreviewSave(
+        Caller by, ActivityChange change, ShapeChange? shape, CancellationToken cancellation)
     {
         ForgetIfUnknown();
         var checks = await ChecksFor(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
         var activity = Journal.Durable.State;
         var context = ActivityContext.Nothing with { Surroundings = checks.Surroundings };
-        var edit = activity.Change(by, basedOn: null, change, context, Clock.Now());
-        return AffectedIn(checks.Apply(activity, edit, Clock.Now()).Events);
+        var edit = shape is null
+            ? activity.Change(by, basedOn: null, change, context, Clock.Now())
+            : activity.Save(by, basedOn: null, change, shape, reasonHash: "", context, Clock.Now());
+        var decision = checks.Apply(activity, edit, Clock.Now());
+        if (decision.Refusal is not null)
+        {
+            return decision.Refusal;
+        }
+
+        var preview = Outcome(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
+        return preview with { Affected = AffectedIn(decision.Events) };
     }
+
+    public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
+        Caller by, ActivityChange change, CancellationToken cancellation) =>
+        (await PreviewSave(by, change, shape: null, cancellation)).Value?.Affected ?? [];
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {

@@ -18,7 +18,7 @@ internal sealed partial class ActivityGrain
 
     private async Task<Outcome<ActivityView>> EraseEarlier(
         Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, string reason,
-        CancellationToken cancellation)
+        CancellationToken cancellation, params ImmutableArray<StoredText> newTexts)
     {
         var outcome = await RecordAndErase(
             command, it => checks.Apply(it, decide(it), Clock.Now()), Plan, it => it.Revision, cancellation);
@@ -31,8 +31,10 @@ internal sealed partial class ActivityGrain
                 ? replaced
                 : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
             var (reasons, messages) = await ReasonsAndMessages(cancellation);
-            var loose = await store.ReadTexts(Journal.Stream, [.. reasons.Union(messages).Where(it => it != before.ReasonHash)], cancellation);
-            var extras = ErasedTexts.Of(Journal.Stream, replaced);
+            var currentReason = before.With(events).ReasonHash;
+            var earlier = reasons.Union(messages).Where(it => it != currentReason);
+            var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
+            var extras = ErasedTexts.Of(Journal.Stream, replaced) with { Texts = newTexts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             return new(

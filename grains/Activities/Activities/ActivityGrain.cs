@@ -84,7 +84,41 @@ internal sealed partial class ActivityGrain(
             [.. it.Shapes.Select(shape => new PastShape(shape.To, shape.At, reasons.GetValueOrDefault(shape.ReasonHash)?.Body))]);
     }
 
-    public async Task<Outcome<ActivityView>> Change(Command command, long? basedOn, ActivityChange change, CancellationToken cancellation)
+    public Task<Outcome<ActivityView>> Change(
+        Command command, long? basedOn, ActivityChange change, CancellationToken cancellation) =>
+        RecordEdit(
+            command, change, (it, edit, context, _) => it.Change(command.By, basedOn, edit, context, Clock.Now()),
+            AppendExtras.None, cancellation);
+
+    public async Task<Outcome<ActivityView>> Save(
+        Command command, long? basedOn, ActivityChange change, ShapeChange shape, CancellationToken cancellation)
+    {
+        var (written, refusal) = NormalisedText.Of(shape.Reason);
+        if (written is null)
+        {
+            return refusal!;
+        }
+
+        var reason = WrittenText.Of("", written.Text.Trim());
+        shape = shape with { Reason = reason.Body };
+
+        // An empty reason is not stored, so it reads as none.
+        var extras = reason.Body.Length == 0 ? AppendExtras.None : AppendExtras.None with { Texts = [reason] };
+        return await RecordEdit(command, change, Decide, extras, cancellation);
+
+        Decision<ActivityEvent> Decide(
+            Activity activity, ActivityChange edit, ActivityContext context, CommandChecks checks)
+        {
+            var decision = activity.Save(command.By, basedOn, edit, shape, reason.Hash, context, Clock.Now());
+            return decision.Unless(activity.LacksReason(decision, reason.Body, checks, Clock.Now()));
+        }
+    }
+
+    /// <summary>Looks up what an edit names, and records it with its invitations, picture and erasure.</summary>
+    private async Task<Outcome<ActivityView>> RecordEdit(
+        Command command, ActivityChange change,
+        Func<Activity, ActivityChange, ActivityContext, CommandChecks, Decision<ActivityEvent>> decide,
+        AppendExtras extras, CancellationToken cancellation)
     {
         if (await Missing(
             command.By, change.Fields?.Picture ?? change.Profile?.Picture, change.Fields?.Offering ?? change.Profile?.Offering, cancellation) is { } missing)
@@ -110,14 +144,15 @@ internal sealed partial class ActivityGrain(
         var members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation);
         var picture = (change.ProfileFrom(now) ?? now)?.Picture;
         var alt = await AltTextChange.Find(GrainFactory, command.By, picture, change.PictureAlt, cancellation);
-        var outcome = change.ErasesEarlier ? await EraseEarlier(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation)
-            : await Organise(command, checks, Decide, cancellation);
+        var outcome = change.ErasesEarlier
+            ? await EraseEarlier(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
+            : await Shown(await RecordChecked(command, checks, Decide, extras, cancellation), command.By, cancellation);
         await alt.Announce(outcome.Succeeded);
         return outcome;
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
-            var decision = activity.Change(command.By, basedOn, change, context, Clock.Now()).Unless(noHouse);
+            var decision = decide(activity, change, context, checks).Unless(noHouse);
             decision = activity.Inviting(decision, change.InviteMembers, members);
             return alt.AddTo(decision, Clock.Now());
         }

@@ -70,7 +70,9 @@ internal sealed class PlacedActivity
             var profile = View.Profile;
             var isGuessed = profile.Location is null && Place.House is null && (Host is not null || OnMap is null);
             var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
-            return View.Format != ActivityFormat.Digital && (isGuessed || mayBeWalkIn);
+            var isMisplaced = profile.Location is { } location
+                && ActivityPlace.DoubtOf(location, profile.Place, Host) is PlaceDoubt.NoTown or PlaceDoubt.OutsideHouse;
+            return View.Format != ActivityFormat.Digital && (isGuessed || isMisplaced || mayBeWalkIn);
         }
     }
 

@@ -32,6 +32,27 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
         };
     }
 
+    /// <summary>What is missing or contradictory in a place. The house is that of the location.</summary>
+    public static PlaceDoubt DoubtOf(Location location, string? line, House? house)
+    {
+        var town = line is null ? null : Premises.Locate(house, town: null, line);
+        if (location.Kind == LocationKind.House)
+        {
+            // Only what the centre has stored of its house can be contradicted.
+            var isOtherTown = town is not null && house?.Place is not null && town != house.Place;
+            var isComparable = isOtherTown || house?.Address is not null;
+            var leadsAway = isComparable && line is not null && Premises.LeadsAway(house!, line);
+            return leadsAway ? PlaceDoubt.OutsideHouse : PlaceDoubt.None;
+        }
+
+        if (town is not null)
+        {
+            return PlaceDoubt.None;
+        }
+
+        return line is not null && Premises.EndsWithName(line) ? PlaceDoubt.UnknownTown : PlaceDoubt.NoTown;
+    }
+
     private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, House? house)
     {
         var hasAddress = house is not null && Premises.HasAddress(house, written.Venue);

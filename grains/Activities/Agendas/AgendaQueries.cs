@@ -70,6 +70,13 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
             return CalendarSeries.Of(sources.Placed(it), sources.ActivitiesOf[it.Owner], clock.GetUtcNow());
         });
 
+    public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)
+    {
+        var surroundings = (await copy.Current(cancellation)).Surroundings;
+        var house = location.Centre is { } centre ? surroundings.House(centre) : null;
+        return ActivityPlace.DoubtOf(location, place, house);
+    }
+
     public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
         if (!by.MayReadFor(centre))

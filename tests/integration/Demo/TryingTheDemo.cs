@@ -153,9 +153,9 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Fjell");
         await newcomer.Follow("Arranger noe sammen.");
         Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
-        await newcomer.Press(
-            "Publiser, og åpne påmeldingen",
-            ("tittel", "Vaffeldag"), ("fra", $"{day}T12:00"), ("til", $"{day}T14:00"), ("sted", "Fagernes"), ("spor", "eksempel-midt"));
+        await newcomer.PublishActivity(
+            ("tittel", "Vaffeldag"), ("fra", $"{day}T12:00"), ("til", $"{day}T14:00"),
+            ("hvor", "annet"), ("sted", "Fagernes"), ("spor", "eksempel-midt"));
         await newcomer.Follow("Midt");
         await newcomer.Follow("Vaffeldag");
         await newcomer.Press("Ja, vi er med og arrangerer");

@@ -14,7 +14,7 @@ public class AnsweringQuestions(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre", ("tittel", "Samling"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-20T20:00"), ("sporsmal", new[] { "Food", "Overnight" }));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         async Task<Visitor> SignUp(string name, params (string, object?)[] answers)
         {

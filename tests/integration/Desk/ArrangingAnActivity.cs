@@ -14,7 +14,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("sted", "Hamar"), ("plasser", seats));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         Assert.Contains("Åpen for påmelding", organiser.Text, StringComparison.Ordinal);
         var path = organiser.Address.Split('?')[0];
         return (organiser, path, path.Split('/')[^1]);
@@ -112,7 +112,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Tur"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
-        await organiser.Press("Publiser, og åpne påmeldingen", ("om", "Ta med gode sko."));
+        await organiser.PublishActivity(("om", "Ta med gode sko."));
         await organiser.Follow("Vis på nettstedet");
         Assert.Contains("Ta med gode sko.", organiser.Text, StringComparison.Ordinal);
     }
@@ -134,11 +134,11 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;
         using var somebody = await SignUp(activity, "Ola", "912 34 567");
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den blir utsatt, uten ny dato ennå", ("fra", "2099-02-19T18:00"), ("grunn", "Snøstorm"));
+        await organiser.Open(path);
+        await organiser.Press("Utsett", ("fra", "2099-02-19T18:00"));
         Assert.Contains("912 34 567", organiser.Page.QuerySelector(".theirs")!.TextContent, StringComparison.Ordinal);
 
-        await organiser.Press("Gjør endringen");
+        await organiser.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
         await somebody.Open(somebody.Address);
 
         Assert.Contains("19. februar 2099", somebody.Text, StringComparison.Ordinal);
@@ -174,15 +174,16 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var asked = await Visitor.For(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling om håp"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"), ("spor", new[] { other }),
-            ("partner", new[] { partner }));
+            "Lagre", ("tittel", "Samling om håp"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"),
+            ("spor", new[] { other, partner }), ("bare-nevn", "on"));
         var path = organiser.Address.Split('?')[0];
         await asked.Open($"/desk/{other}");
         await asked.Press("Ja, vi er med og arrangerer");
 
         // A draft can get a date in the past, as for something that was never announced.
         await organiser.Open(path);
-        await organiser.Press("Publiser uten påmelding", ("fra", "2026-01-10T18:00"), ("til", "2026-01-10T20:00"));
+        await organiser.PublishActivity(("fra", "2026-01-10T18:00"), ("til", "2026-01-10T20:00"));
+        await organiser.Press("Ja, det stemmer");
         Assert.Contains("0 kommer", organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Aktiviteten er gjennomført");
         Assert.Contains("0 var påmeldt", organiser.Text, StringComparison.Ordinal);
@@ -309,13 +310,13 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;
         using var somebody = await SignUp(activity, "Ola", "912 34 567");
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den blir på nett", ("grunn", "Snøstorm"));
+        await organiser.Open(path);
+        await organiser.Press("Lagre", ("hvor", "nett"), ("mote", "mote.example/rom"));
         Assert.Matches(MustChoose(), organiser.Text);
         await somebody.Open(somebody.Address.Split('?')[0]);
         Assert.DoesNotContain("Noe er endret", somebody.Text, StringComparison.Ordinal);
 
-        await organiser.Press("Gjør endringen", ("mote", "mote.example/rom"));
+        await organiser.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
         await somebody.Open(somebody.Address);
 
         Assert.Contains("Noe er endret", somebody.Text, StringComparison.Ordinal);

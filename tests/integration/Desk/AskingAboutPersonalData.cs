@@ -94,10 +94,11 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2026-01-19T18:00"), ("til", "2026-01-19T20:00"), ("sted", "Hamar"), ("om", Diagnosis));
         Assert.DoesNotContain(Question, organiser.Text, StringComparison.Ordinal);
-        await organiser.Press("Publiser uten påmelding");
+        await organiser.PublishActivity();
         Assert.Contains(Question, organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Rett teksten");
-        await organiser.Press("Publiser uten påmelding", ("om", "Vi drikker kaffe."));
+        await organiser.PublishActivity(("om", "Vi drikker kaffe."));
+        await organiser.Press("Ja, det stemmer");
         var path = organiser.Address.Split('?')[0];
         await organiser.Press("Aktiviteten er gjennomført");
         await organiser.Open($"{path}/referat");

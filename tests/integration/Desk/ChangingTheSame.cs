@@ -54,7 +54,7 @@ public class ChangingTheSame(RunningGateway gateway)
         await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
         await one.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
         await other.Open(one.Address);
-        await one.Press("Publiser, og åpne påmeldingen");
+        await one.PublishActivity();
 
         await other.Press("Lagre utkastet", ("fra", "2099-01-20T18:00"), ("til", "2099-01-20T20:00"), ("om", "Vi prater."));
         Assert.Contains("Aktiviteten er publisert i mellomtiden", other.Text, StringComparison.Ordinal);

@@ -50,7 +50,7 @@ public class ChoosingALanguage(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(2)));
-        await organiser.Press("Publiser, og åpne påmeldingen", ("tittel", "Kaffe"), ("sted", "Hamar"), ("fra", starts), ("til", ends));
+        await organiser.PublishActivity(("tittel", "Kaffe"), ("sted", "Hamar"), ("fra", starts), ("til", ends));
         var path = organiser.Address.Split('?')[0];
         using Visitor guest = new(gateway.Public.Http.BaseAddress!);
         await guest.Open($"/pamelding/{path.Split('/')[^1]}?sprak=en");

@@ -13,7 +13,7 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { later }));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var id = organiser.Address.Split('?')[0].Split('/')[^1];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/pamelding/{id}");

@@ -14,7 +14,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("sted", "Hamar"), ("plasser", "9"), ("fra", Local(0)), ("til", Local(2)));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor participant = new(gateway.Public.Http.BaseAddress!);
         await participant.Open($"/pamelding/{path.Split('/')[^1]}");

@@ -12,15 +12,14 @@ public class MovingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/pamelding/{path.Split('/')[^1]}");
         await visitor.Press("Meld meg på", ("navn", "Ola"), ("kontakt", "912 34 567"));
 
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
-        await organiser.Press("Gjør endringen");
+        await organiser.Open(path);
+        await organiser.ChangeActivity("Snøstorm", ("fra", "2099-01-21T18:00"));
 
         using Visitor stranger = new(gateway.Public.Http.BaseAddress!);
         await stranger.Open($"/aktiviteter/{path.Split('/')[^1]}");
@@ -42,7 +41,7 @@ public class MovingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "1"));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         foreach (var (name, number) in new[] { ("Ola", "912 34 567"), ("Vera Venter", "400 00 001") })
@@ -51,9 +50,8 @@ public class MovingAnActivity(RunningGateway gateway)
             await visitor.Press("Meld meg på", ("navn", name), ("kontakt", number));
         }
 
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
-        await organiser.Press("Gjør endringen");
+        await organiser.Open(path);
+        await organiser.ChangeActivity("Snøstorm", ("fra", "2099-01-21T18:00"));
 
         await organiser.Open($"{path}/folk");
         Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
@@ -62,9 +60,9 @@ public class MovingAnActivity(RunningGateway gateway)
         await visitor.Press("Jeg vil fortsatt stå på venteliste");
         Assert.Contains("Du står på venteliste.", visitor.Text, StringComparison.Ordinal);
 
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den blir avlyst", ("grunn", "Mer snø"));
-        await organiser.Press("Avlys aktiviteten");
+        await organiser.Open(path);
+        await organiser.Press("Avlys");
+        await organiser.Press("Avlys aktiviteten", ("grunn", "Mer snø"));
         await organiser.Open($"{path}/folk");
         Assert.Contains("Vera Venter", organiser.Page.QuerySelector("#beskjed")!.TextContent, StringComparison.Ordinal);
     }
@@ -78,35 +76,33 @@ public class MovingAnActivity(RunningGateway gateway)
         using var partner = await Visitor.For(gateway, other);
         await owner.Open($"/desk/{centre}/aktiviteter/ny");
         await owner.Press("Lagre", ("tittel", "Samling"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { other }));
-        await owner.Press("Publiser, og åpne påmeldingen");
+        await owner.PublishActivity();
         var id = owner.Address.Split('?')[0].Split('/')[^1];
         await partner.Open($"/desk/{other}");
         await partner.Press("Ja, vi er med og arrangerer");
 
         await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
-        await owner.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
-        await owner.Press("Gjør endringen");
+        await owner.Press("Lagre", ("fra", "2099-01-21T18:00"));
 
         await owner.Open($"/desk/{centre}");
         Assert.DoesNotContain(Changed, owner.Text, StringComparison.Ordinal);
         await partner.Open($"/desk/{other}");
         Assert.All(
-            [Changed, "Begynner onsdag 21. januar 2099 kl. 18. Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"],
+            [Changed, "Begynner onsdag 21. januar 2099 kl. 18. Flyttet fra mandag 19. januar 2099 kl. 18."],
             it => Assert.Contains(it, partner.Text, StringComparison.Ordinal));
 
         // Nobody dismisses a change that they were not shown.
         await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
-        await owner.Press("Den får nytt tidspunkt", ("grunn", "Stengt vei"), ("fra", "2099-01-22T18:00"));
-        await owner.Press("Gjør endringen");
+        await owner.Press("Lagre", ("fra", "2099-01-22T18:00"));
         await partner.Press("Greit");
-        Assert.Contains("Stengt vei", partner.Text, StringComparison.Ordinal);
+        Assert.Contains("22. januar", partner.Text, StringComparison.Ordinal);
         await partner.Press("Greit");
         Assert.DoesNotContain(Changed, partner.Text, StringComparison.Ordinal);
 
         // The owner hears of a change by the other centre in the same way.
         await partner.Open($"/desk/{other}/aktiviteter/{id}/endre");
-        await partner.Press("Den blir avlyst", ("grunn", "Mer snø"));
-        await partner.Press("Avlys aktiviteten");
+        await partner.Press("Avlys");
+        await partner.Press("Avlys aktiviteten", ("grunn", "Mer snø"));
         await owner.Open($"/desk/{centre}");
         Assert.All([Changed, "Avlyst.", "Mer snø"], it => Assert.Contains(it, owner.Text, StringComparison.Ordinal));
         await owner.Press("Greit");
@@ -122,12 +118,12 @@ public class MovingAnActivity(RunningGateway gateway)
         await organiser.Press(
             "Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("frist", "2020-01-10"));
         Assert.Contains("Siste dag for påmelding har vært", organiser.Text, StringComparison.Ordinal);
-        await organiser.Press("Publiser, og åpne påmeldingen", ("frist", "2099-01-10"));
+        await organiser.PublishActivity(("frist", "2099-01-10"));
         var path = organiser.Address.Split('?')[0];
 
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den får nytt tidspunkt", ("grunn", "Snøstorm"), ("fra", "2099-01-21T18:00"));
-        Assert.Contains("12. januar 2099", organiser.Text, StringComparison.Ordinal);
+        await organiser.Open(path);
+        await organiser.Press("Lagre", ("fra", "2099-01-21T18:00"));
+        Assert.Equal("2099-01-12", Typist.ValueOf(organiser, "frist"));
 
         var activity = $"/v1/activities/{path.Split('/')[^1]}";
         (await gateway.Operator.Patch(activity, new { signUpUntil = "2020-01-10" }, ("If-Match", "*"))).IsStatus(200);
@@ -180,7 +176,7 @@ public class MovingAnActivity(RunningGateway gateway)
         await asked.Press("Ja, vi er med og arrangerer");
         await asked.Open(path);
 
-        Assert.Contains("Publiser, og åpne påmeldingen", asked.Text, StringComparison.Ordinal);
+        Assert.Contains("Publiser", asked.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -192,7 +188,7 @@ public class MovingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press("Lagre", ("tittel", "Kurs"), ("fra", Local(0)), ("til", Local(2)));
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/pamelding/{path.Split('/')[^1]}");

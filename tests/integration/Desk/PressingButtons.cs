@@ -63,13 +63,13 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Follow("Det som skjer");
         await kari.Follow("Flere ganger");
-        await kari.Press("Publiser, og åpne påmeldingen", ("tittel", "Mestring"), ("spor", other), ("emneord", "rus"), ("nye-emneord", "Søvn, Rus"));
+        await kari.PublishActivity(("tittel", "Mestring"), ("spor", other), ("emneord", "rus"), ("nye-emneord", "Søvn, Rus"));
         Assert.Equal(422, kari.Status);
-        await kari.Press("Publiser, og åpne påmeldingen", ("fra", "2099-03-17T10:00"), ("til", "2099-03-17T13:00"), ("dato-2", "2099-03-10"));
+        await kari.PublishActivity(("fra", "2099-03-17T10:00"), ("til", "2099-03-17T13:00"), ("dato-2", "2099-03-10"));
         Assert.Contains("må komme etter", kari.Text, StringComparison.Ordinal);
 
         // The clocks change before the last time.
-        await kari.Press("Publiser, og åpne påmeldingen", ("dato-2", "2099-03-26"), ("ganger", "3"));
+        await kari.PublishActivity(("dato-2", "2099-03-26"), ("ganger", "3"));
 
         var course = await gateway.Public.Get($"/v1/activities/{kari.Address.Split('/', '?')[4]}");
         Assert.Equal("open", course.IsStatus(200).Text("state"));
@@ -87,7 +87,7 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         var (starts, ends) = (TypedTime.Of(TypedTime.Soon), TypedTime.Of(TypedTime.Soon.AddHours(3)));
-        await kari.Press("Publiser, og åpne påmeldingen", ("tittel", "Tur"), ("om", "Med Navngitt"), ("fra", starts), ("til", ends));
+        await kari.PublishActivity(("tittel", "Tur"), ("om", "Med Navngitt"), ("fra", starts), ("til", ends));
         var activity = kari.Address.Split('?')[0];
         await kari.Open($"{activity}/folk");
         foreach (var name in new[] { "Åse", "Ola" })

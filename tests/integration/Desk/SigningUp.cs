@@ -12,7 +12,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre", [("tittel", "Kaffe"), ("sted", "Hamar"), ("plasser", seats), .. more.Length > 0 ? more : [("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00")]]);
-        await organiser.Press("Publiser, og åpne påmeldingen");
+        await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         return (organiser, path, path.Split('/')[^1]);
     }
@@ -133,22 +133,22 @@ public class SigningUp(RunningGateway gateway)
         await asked.Open($"/desk/{other}");
         await asked.Press("Ja, vi er med og arrangerer");
         await organiser.Open(path);
-        await organiser.Press("Publiser, og åpne påmeldingen", ($"holdt-{other}", "1"));
+        await organiser.PublishActivity(($"holdt-{other}", "1"));
         var activity = path.Split('/')[^1];
         using var first = await SignUp(activity, "Anna", "912 34 567");
         using var waiting = await SignUp(activity, "Cecilie", "923 45 678");
         await asked.Open($"/desk/{other}/aktiviteter/{activity}/folk");
         await asked.Press("Legg til", ("navn", "Bjørn"), ("kontakt", "934 56 789"));
 
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den blir på nett", ("grunn", "Snøstorm"), ("nettplasser", "2"));
+        await organiser.Open(path);
+        await organiser.Press("Lagre", ("hvor", "nett"));
         Assert.DoesNotContain("Mister plassen", organiser.Text, StringComparison.Ordinal);
-        await organiser.Press("Gjør endringen");
+        await organiser.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
 
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Anna", "Bjørn", "Cecilie"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
-        await organiser.Open($"{path}/endre");
-        await organiser.Press("Den får et annet antall plasser", ("grunn", "Mindre rom"), ("nettplasser", "1"));
+        await organiser.Open(path);
+        await organiser.Press("Lagre", ("plasser", "1"));
         Assert.Contains("Mister plassen, og kommer på venteliste: Anna", organiser.Text, StringComparison.Ordinal);
     }
 
@@ -181,7 +181,7 @@ public class SigningUp(RunningGateway gateway)
             ("program", "10.00–11.00 Velkommen\nTirsdag\n09.00–11.00 Gruppearbeid"));
         Assert.Equal(programme, organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
 
-        await organiser.Press("Publiser uten påmelding");
+        await organiser.PublishActivity();
         Assert.Equal(programme, organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
         await organiser.Follow("Vis på nettstedet");
         Assert.Equal(["Mandag 27. april", "Tirsdag 28. april"], organiser.Page.QuerySelectorAll("h3:has(+ dl)").Select(it => it.TextContent));

@@ -102,7 +102,7 @@ public class WritingOfferings(RunningGateway gateway)
         Assert.Equal(("Kafé", "18:00"), (Field(kari, "tittel"), Field(kari, "fra")[^5..]));
 
         await kari.Press("Lagre", ("plasser", "8"));
-        await kari.Press("Publiser, og åpne påmeldingen");
+        await kari.PublishActivity();
 
         var offering = Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items).GetProperty("id").GetString();
         Assert.Equal("Kafé", Assert.Single((await gateway.Public.Get($"/v1/activities?offering={offering}")).Items).GetProperty("title").GetString());

@@ -175,10 +175,11 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Type("tittel", title);
         await Type("fra", $"{Day(20)}T10:00");
         await Type("til", $"{Day(20)}T15:00");
-        await page.SelectOptionAsync("[name=hvor]", "annet");
+        await Choose("hvor", "annet");
+        await Choose("adgang", "SignUp");
         await Type("sted", "Rådhuset, Hamar");
         await Tick("spor", invited);
-        await Press("Publiser, og åpne påmeldingen");
+        await Press("Publiser");
         var id = Id(network);
         await Shows(title, $"/nettverk/{id}", $"/calendars/networks/{id}.ics", $"/del?list=activities&network={id}");
         await Shows(title, $"/aktiviteter?nettverk={id}");

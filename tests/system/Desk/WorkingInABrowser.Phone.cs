@@ -8,7 +8,8 @@ namespace NetworkBackend.Tests.Desk;
 public partial class WorkingInABrowser
 {
     private const string VisibleFields =
-        "[...document.querySelectorAll('main :is(input, textarea, select, [contenteditable])')].filter((it) => it.checkVisibility()).length";
+        "[...document.querySelectorAll('main :is(input, textarea, select, [contenteditable])')]"
+            + ".filter((it) => it.checkVisibility() && !it.matches('.questions .tick input')).length";
 
     private const string MenuHeight = "Math.round(document.querySelector('header nav').getBoundingClientRect().height)";
 

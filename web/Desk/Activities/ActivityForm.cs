@@ -1,6 +1,9 @@
+using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
@@ -10,92 +13,153 @@ using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Desk.Updates;
+using NetworkBackend.Web.Desk.Words;
 using NetworkBackend.Web.Offerings;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>The fields of an activity.</summary>
+/// <summary>The fields of an activity: what, when, where, how people join, and with whom.</summary>
 internal static class ActivityForm
 {
     /// <summary>The choices of who finds an activity.</summary>
     public const string Everybody = "alle", WithLink = "lenke";
 
-    /// <param name="request">The request.</param>
+    /// <summary>The values of the buttons.</summary>
+    public const string Publish = "publiser", Cancel = "avlys", Postpone = "utsett", Resume = "gjenoppta";
+
+    /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
     /// <param name="networks">The networks that the form offers.</param>
-    public static Form<ActivityProfile> Of(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
+    /// <param name="days">The days of a public activity.</param>
+    public static Form<ActivityProfile> Of(
+        DeskRequest request, ActivityView? activity, NetworkChoice? networks = null,
+        params ImmutableArray<Occurrence> days)
     {
-        var (at, words, site) = (request.At, request.At.Words, request.At.Site.Words);
-        var (profile, isDraft) = (activity?.Profile ?? Blank(at), activity is null or { State: ActivityState.Proposed });
-        var (seats, online) = (activity?.Pools.FirstOrDefault(), activity?.Pools.FirstOrDefault(it => it.Mode == AttendanceMode.Digital));
-        var time = Field.Group("", Field.DateTime(words.Begins, "fra", activity?.Starts), Field.DateTime(words.Ends, "til", activity?.Ends));
-        var shares =
-            from centre in activity is { Organisers.Length: > 1 } && seats is not null ? activity.Organisers : []
-            let held = seats!.Shares.FirstOrDefault(it => it.Centre == centre.Id)?.Seats
-            select Field.Number(at.Site.NameOf(centre.Id), $"holdt-{centre.Id}", held, min: 0);
-        var programme = Field.Text(words.ProgrammeHint, "program", activity is null ? "" : ProgrammeLines.Of(activity, words)) with
-        {
-            IsPublic = true,
-            Translations = activity is null ? [] : [.. SiteWords.All.Select(it => ProgrammeLines.Of(activity, it))],
-        };
+        var words = request.At.Words;
+        var profile = activity?.Profile ?? Blank(request.At);
+        var isDraft = activity is null or { State: ActivityState.Proposed };
         Form<ActivityProfile> form = new(profile)
         {
             Version = activity?.Revision ?? 0,
             Stream = ("activity", $"{activity?.Id}"),
             History = new(ActivityVersions.Name, $"{activity?.Id}"),
             IsPublic = !isDraft,
-            Publishes = it => !isDraft || it.Button is "apne" or "bekreft",
+            Publishes = it => !isDraft || Publishes(it),
         };
-        return form
-            .Text(ActivityProfileFields.Title, words.Title, "tittel")
-            .Add(isDraft ? time : null)
-            .Add(activity?.Format == ActivityFormat.Digital ? null : LocationField.Of(at, profile.Location, offersOnline: activity is null),
-                (it, typed) => it with { Location = LocationField.In(typed) })
-            .Text(ActivityProfileFields.Place, words.Place, "sted", it => it with { Placeholder = words.RoomOrAddress })
-            .Add(AccessField(at, profile.Access),
-                (it, typed) => it with { Access = typed.Choices<OfferingAccess>("adgang") is [var access] ? access : null })
-            .Add(activity is { Pools.IsEmpty: true } ? null : Field.Number(words.HowManySeats, "plasser", seats?.Capacity))
-            .Add(activity?.Format == ActivityFormat.Hybrid && seats is not null ? Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity) : null)
-            .Add(Field.Hidden("tilbud", profile.Offering?.Value),
-                (it, typed) => it with { Offering = OfferingId.TryFrom(typed.Text("tilbud"), out var offering) ? offering : null })
+        form.Text(ActivityProfileFields.Title, words.Title, "tittel")
+            .Text(ActivityProfileFields.Summary, request.At.Site.Words.WhatHappens, "om")
+            .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOffering)
             .Add(SourceTexts.FieldOf(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
-            .Folded(words.TextAndPicture)
-            .Text(ActivityProfileFields.Summary, site.WhatHappens, "om")
+            .Folded(Form.Unplaced)
+            .Add(new ScheduleFields(request, activity, days).Times)
+            .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
+            .Add(networks?.OneOf(request.At, profile.Network),
+                (it, typed) => it with { Network = NetworkChoice.ChosenIn(typed) });
+        AddWhere(form, request, activity);
+        AddHowToJoin(form, words, activity);
+        AddWithWhom(form, request, activity);
+        AddTheRest(form.Folded(words.MoreChoices), request.At, activity, profile);
+        return form.Folded(Form.Unplaced);
+    }
+
+    /// <summary>Pages and scripts of earlier releases have two buttons, with and without sign-up.</summary>
+    public static bool Publishes(DeskRequest request) => request.Button is Publish or "apne" or "bekreft";
+
+    private static void AddWhere(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
+    {
+        var words = request.At.Words;
+
+        // A place that a restore has brought back is not filled in, so that nobody confirms it unread.
+        var known = activity is { Doubts.IsScheduleLost: true } ? null : activity;
+        List<(string, string)> formats = [("Physical", words.No), ("Hybrid", words.OnlineToo)];
+        if (request.Text("format") == "Digital")
+        {
+            formats.Add(("Digital", words.OnlyOnline)); // unsaved text of release 0.6
+        }
+
+        var format = activity?.Format == ActivityFormat.Hybrid ? "Hybrid" : "Physical";
+        form.Add(LocationField.OfActivity(request, known), WithLocation)
+            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted",
+                it => it with { Values = known?.Profile.Place ?? "" })
+            .Add(Field.Radios(words.CanPeopleJoinOnline, "format", formats, format))
+            .Add(Field.For(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting));
+
+        ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) => profile with
+        {
+            Location = LocationField.In(typed) ?? profile.Location,
+            Place = known?.Profile.Place,
+        };
+    }
+
+    private static void AddHowToJoin(Form<ActivityProfile> form, DeskWords words, ActivityView? activity)
+    {
+        var ways = Field.All<OfferingAccess>(words.Of);
+        var online = activity?.Format == ActivityFormat.Hybrid ? activity.Pools.LastOrDefault() : null;
+        var questions = (activity?.Profile.Questions ?? []).Select(it => $"{it}");
+        form.Add(Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()), WithAccess)
+            .Add(Field.Number(words.HowManySeats, "plasser", activity?.Pools.FirstOrDefault()?.Capacity))
+            .Add(Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity))
+            .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
+            .Text(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
+            .Add(Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), questions),
+                (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") });
+    }
+
+    private static void AddWithWhom(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
+    {
+        var at = request.At;
+        var stored = (activity?.Profile.Partners ?? []).Select(it => it.Id.Value).ToArray();
+        var partners = at.Partners.IntersectBy(stored.Concat(request.Form["partner"]), it => it.Value).ToArray();
+        var asked = (activity?.Members ?? [])
+            .Where(it => it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn))
+            .Concat(activity?.Organisers ?? []);
+        var others = at.OtherOrganisations.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
+        form.Add(Field.Organisations(at.Words.WithWhom, "spor", others.Except(partners)))
+            .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartners);
+    }
+
+    private static void AddTheRest(
+        Form<ActivityProfile> form, DeskContext at, ActivityView? activity, ActivityProfile profile)
+    {
+        var words = at.Words;
+        var programme = Field.Text(words.ProgrammeHint, "program") with { IsPublic = true };
+        if (activity is not null)
+        {
+            programme = programme with
+            {
+                Values = ProgrammeLines.Of(activity, words),
+                Translations = [.. SiteWords.All.Select(it => ProgrammeLines.Of(activity, it))],
+            };
+        }
+
+        var reason = Field.For(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
+        var kinds = Field.All<ActivityKind>(at.Site.Words.Of);
+        var shares =
+            from centre in activity is { Organisers.Length: > 1 } ? activity.Organisers : []
+            let held = activity!.Pools[0].Shares.FirstOrDefault(it => it.Centre == centre.Id)?.Seats
+            select Field.Number(at.Site.NameOf(centre.Id), $"holdt-{centre.Id}", held, min: 0);
+        form.Text(ActivityProfileFields.Price, at.Site.Words.Price, "pris")
             .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)
-            .Folded(words.SignUpAndPrice)
-            .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
-            .Text(ActivityProfileFields.Price, site.Price, "pris")
-            .Text(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
-            .Folded(words.MoreChoices)
-            .Add(activity is null ? Field.Radios(site.Where, "format", Field.All<ActivityFormat>(words.WhereOf), nameof(ActivityFormat.Physical)) : null)
-            .Add(activity?.Format == ActivityFormat.Physical ? null : Field.For(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting))
+            .Add(activity?.Reason is null ? null : reason)
             .Add(Field.Radios(
                 words.WhoFindsIt, "synlig", [(Everybody, words.Everybody), (WithLink, words.OnlyWithLink)],
                 activity is { IsUnlisted: true } ? WithLink : Everybody))
-            .Add(Field.Radios(words.WhatKindOfActivity, "slag", Field.All<ActivityKind>(site.Of), $"{profile.Kind}"),
+            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"),
                 (it, typed) => it with { Kind = typed.Choice("slag", it.Kind) })
             .Tags(ActivityProfileFields.Tags, words)
             .Topics(at, profile.Topics, (it, topics) => it with { Topics = topics })
-            .Add(networks?.OneOf(at, profile.Network), (it, typed) => it with { Network = NetworkChoice.ChosenIn(typed) })
-            .Folded(words.AskParticipants)
-            .Add(Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), (profile.Questions ?? []).Select(it => $"{it}")),
-                (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") })
             .Add(Field.Number(words.CertificateAfter, "bevis", activity?.CertificateAfter, max: 366))
-            .Folded(words.ArrangeTogether)
-            .Add(Field.Checkboxes(words.AskToArrange, "spor", at.OtherCentres.ExceptBy(activity?.Organisers.Select(it => it.Id.Value) ?? [], it => it.Value)))
-            .Folded(words.OtherPartners)
-            .Add(Field.Checkboxes(words.WhoContributes, "partner", at.Partners, profile.Partners.Select(it => it.Id.Value)), WithPartners)
             .Folded(words.KeepSeats)
             .AddEach(shares);
     }
 
-    private static Field AccessField(DeskContext at, OfferingAccess? stored)
-    {
-        var options = Field.All<OfferingAccess>(at.Words.Of);
-        return Field.Select(at.Words.HowToCome, "adgang", stored is null ? options.Prepend(("", at.Words.NotChosenYet)) : options, $"{stored}");
-    }
+    private static ActivityProfile WithOffering(ActivityProfile profile, DeskRequest request) =>
+        profile with { Offering = OfferingId.TryFrom(request.Text("tilbud"), out var offering) ? offering : null };
+
+    private static ActivityProfile WithAccess(ActivityProfile profile, DeskRequest request) =>
+        request.Choices<OfferingAccess>("adgang") is [var access] ? profile with { Access = access } : profile;
 
     private static ActivityProfile Blank(DeskContext at) => new(
         ActivityKind.Gathering, Title: "", at.LanguageOfNewText == "nn" ? "nn" : at.Words.Language, Summary: null, Series: null,

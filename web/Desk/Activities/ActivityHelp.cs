@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
-using NetworkBackend.Web.Desk.Offerings;
 using NetworkBackend.Web.Desk.SignUps;
 using NetworkBackend.Web.Desk.Tasks;
 using NetworkBackend.Web.Desk.Words;
@@ -16,34 +15,22 @@ internal static class ActivityHelp
         [
             new(words["Lage en aktivitet", "Lage ein aktivitet", "Create an activity"],
                 words[
-                    $"Velg **{words.Once}** eller **{words.SeveralTimes}**. Skriv tittel, tid og sted.",
-                    $"Vel **{words.Once}** eller **{words.SeveralTimes}**. Skriv tittel, tid og stad.",
-                    $"Choose **{words.Once}** or **{words.SeveralTimes}**. Enter the title, time and place."],
+                    $"Velg **{words.Once}** eller **{words.SeveralTimes}**, svar, og trykk **{words.Publish}**.",
+                    $"Vel **{words.Once}** eller **{words.SeveralTimes}**, svar, og trykk **{words.Publish}**.",
+                    $"Choose **{words.Once}** or **{words.SeveralTimes}**, answer, and press **{words.Publish}**."],
                 words[
-                    $"Svar på **{words.WhereIsIt}** Det som er hos et senter, følger adressen og de stengte dagene der.",
-                    $"Svar på **{words.WhereIsIt}** Det som er hos eit senter, følgjer adressa og dei stengde dagane der.",
-                    $"Answer **{words.WhereIsIt}** What is at a centre follows its address and closed days."],
+                    $"Pris, program og bilde står under **{words.MoreChoices}**.",
+                    $"Pris, program og bilde står under **{words.MoreChoices}**.",
+                    $"The price, programme and picture are under **{words.MoreChoices}**."],
                 words[
-                    $"**{words.PublishAndOpen}** gjør den synlig. Folk melder seg på med navn og e-post eller telefon.",
-                    $"**{words.PublishAndOpen}** gjer han synleg. Folk melder seg på med namn og e-post eller telefon.",
-                    $"**{words.PublishAndOpen}** makes it visible. People sign up with a name and an e-mail address or phone number."],
-                words[
-                    $"Skal andre sentre være med? Se **{words.ArrangeTogether}**. Med **{words.FindADate}** finner dere en dag som passer.",
-                    $"Skal andre senter vere med? Sjå **{words.ArrangeTogether}**. Med **{words.FindADate}** finn de ein dag som passar.",
-                    $"Are other centres taking part? See **{words.ArrangeTogether}**. **{words.FindADate}** helps you find a day that suits you all."],
-                words[
-                    "Går den over flere dager? Skriv datoen på en egen linje i programmet, og så punktene for den dagen.",
-                    "Går han over fleire dagar? Skriv datoen på ei eiga linje i programmet, og så punkta for den dagen.",
-                    "Does it last several days? Put the date on a line of its own in the programme, then that day’s items."]),
+                    $"Ingen dato ennå? Velg **{words.SaveActivity}**, og så **{words.FindADate}**.",
+                    $"Ingen dato enno? Vel **{words.SaveActivity}**, og så **{words.FindADate}**.",
+                    $"No date yet? Choose **{words.SaveActivity}**, and then **{words.FindADate}**."]),
             new(words["Flytte eller avlyse", "Flytte eller avlyse", "Move or cancel"],
                 words[
-                    $"Velg **{words.ChangeShape}**. Du ser hvem det gjelder, før noe skjer.",
-                    $"Vel **{words.ChangeShape}**. Du ser kven det gjeld, før noko skjer.",
-                    $"Choose **{words.ChangeShape}**. You see who is affected before anything happens."],
-                words[
-                    $"Et kurs kan endres til siste dag. Se **{words.SingleDays}**.",
-                    $"Eit kurs kan endrast til siste dag. Sjå **{words.SingleDays}**.",
-                    $"A course can change until its last day. See **{words.SingleDays}**."],
+                    $"Åpne **{words.ChangeShape}**. Gjelder det påmeldte, ser du hvem, før noe skjer.",
+                    $"Opne **{words.ChangeShape}**. Gjeld det påmelde, ser du kven, før noko skjer.",
+                    $"Open **{words.ChangeShape}**. If it affects participants, you first see whom."],
                 words[
                     $"De som ikke får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
                     $"Dei som ikkje får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
@@ -122,9 +109,9 @@ internal static class ActivityHelp
                     "Halde eit kurs over fleire gonger",
                     "Run a course with several dates"],
                 words[
-                    $"**{words.SeveralTimes}** gir én påmelding for opptil 52 uker eller 12 datoer. Du kan endre datoene i programmet senere.",
-                    $"**{words.SeveralTimes}** gjev éi påmelding for opptil 52 veker eller 12 datoar. Du kan endre datoane i programmet seinare.",
-                    $"**{words.SeveralTimes}** gives one sign-up for up to 52 weeks or 12 dates. You can change the dates in the programme later."],
+                    "Trenger dere en dag til? Sett slutten senere, og skriv dagen i programmet.",
+                    "Treng de ein dag til? Set slutten seinare, og skriv dagen i programmet.",
+                    "Do you need another day? Set a later end, and add the day to the programme."],
                 words[
                     "Fra tre timer før start blir de du legger til i lista, også krysset av.",
                     "Frå tre timar før start blir dei du legg til i lista, òg kryssa av.",

@@ -239,14 +239,19 @@ internal sealed class ActivityMessages : IDeskMessages
             "More seats are set aside than there are."),
         new(
             "activity.time_is_public",
-            "Folk har fått vite når det er. Flytt den med «Flytt, avlys eller gjør digital», så får de beskjed.",
-            "Folk har fått vite når det er. Flytt han med «Flytt, avlys eller gjer digital», så får dei beskjed.",
-            "People have been told when it is. Use ‘Move, cancel or go online’, and they will hear of the change."),
+            "Folk har fått vite når det er. Flytt den med «Endre eller avlys», så får de beskjed.",
+            "Folk har fått vite når det er. Flytt han med «Endre eller avlys», så får dei beskjed.",
+            "People have been told when it is. Use ‘Change or cancel’, and they will hear of the change."),
+        new(
+            "activity.url",
+            "Skriv hele nettadressen til møtet.",
+            "Skriv heile nettadressa til møtet.",
+            "Enter the whole web address of the meeting."),
         new(
             "seats.fewer",
-            "Flere enn det har allerede plass. Gjør det med «Flytt, avlys eller gjør digital», så ser du først hvem det gjelder.",
-            "Fleire enn det har alt plass. Gjer det med «Flytt, avlys eller gjer digital», så ser du først kven det gjeld.",
-            "More people than that already have seats. Use ‘Move, cancel or go online’ to see first who is affected."),
+            "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
+            "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
+            "More people than that already have seats. Use ‘Change or cancel’ to see first who is affected."),
         new(
             "time.skipped_hour",
             "Den natta blir klokka stilt fram fra 2 til 3, så dette tidspunktet finnes ikke. Skriv en time senere.",

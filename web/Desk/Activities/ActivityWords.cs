@@ -13,22 +13,15 @@ internal static class ActivityWords
             "Noe nytt? Hvor ofte skjer det?", "Noko nytt? Kor ofte skjer det?", "Something new? How often is it?"];
         public string Once => words["Én gang", "Éin gong", "Once"];
         public string SeveralTimes => words["Flere ganger", "Fleire gonger", "Several times"];
-        public string FirstTimeAbove => words[
-            "Tiden over gjelder første gang.",
-            "Tida over gjeld første gongen.",
-            "The time above is for the first session."];
         public string HowManyTimes => words[
             "Hvor mange ganger, med en uke mellom?",
             "Kor mange gonger, med ei veke mellom?",
             "How many times, a week apart?"];
-        public string OtherDates => words["Velg datoene selv", "Vel datoane sjølv", "Choose the dates yourself"];
         public string TimeNumber(int number) => words[$"{number}. gang", $"{number}. gong", $"Session {number}"];
         public string WrongCourseDates => words[
             $"Skriv når første gang begynner og slutter, innenfor ett døgn. De andre datoene må komme etter. Høyst {CourseDates.MostWeeks} ganger.",
             $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MostWeeks} gonger.",
             $"Enter when the first session starts and ends, within 24 hours. The other dates must be later. At most {CourseDates.MostWeeks} sessions."];
-        public string TextAndPicture => words[
-            "Tekst, program og bilde", "Tekst, program og bilde", "Text, programme and picture"];
         public string CorrectActivity => words["Rett aktiviteten", "Rett aktiviteten", "Edit the activity"];
         public string NewActivity => words["Ny aktivitet", "Ny aktivitet", "New activity"];
         public string Come => words["kommer", "kjem", "coming"];
@@ -63,8 +56,6 @@ internal static class ActivityWords
             "Aktiviteten er et forslag som bare arrangørene ser. Når du publiserer den, finner bare de som får lenken, fram til den.",
             "Aktiviteten er eit forslag som berre arrangørane ser. Når du publiserer han, finn berre dei som får lenka, fram til han.",
             "The activity is a draft that only the organisers see. When you publish it, only those who get the link can find it."];
-        public string PublishAndOpen => words[
-            "Publiser, og åpne påmeldingen", "Publiser, og opne påmeldinga", "Publish, and open sign-up"];
         public string StartAgain => words["Lag en ny av denne", "Lag ein ny av denne", "Make a new one from this"];
         public string StartingAgainMeans => words[
             "Teksten, programmet og plassene blir med, og alle dagene flyttes. De påmeldte blir ikke med.",
@@ -73,10 +64,6 @@ internal static class ActivityWords
         public string FirstDayAgain => words["Første dag", "Første dag", "First day"];
         public string MakeIt => words["Lag den", "Lag han", "Create it"];
         public string FindADate => words["Finn en dato sammen", "Finn ein dato saman", "Find a date together"];
-        public string NoDateYet => words[
-            "Ingen dato ennå? Lagre uten. Da kan dere finne en sammen med andre sentre.",
-            "Ingen dato enno? Lagre utan. Då kan de finne ein saman med andre senter.",
-            "No date yet? Save without one. Then you can find one together with other centres."];
         public string FindADateLead => words[
             "Foreslå flere datoer. Sentrene som er med, krysser av for dem som passer.",
             "Føreslå fleire datoar. Sentera som er med, kryssar av for dei som passar.",
@@ -84,9 +71,7 @@ internal static class ActivityWords
         public string TheseSuitUs => words["Disse passer for oss", "Desse passar for oss", "These suit us"];
         public string Choose => words["Velg", "Vel", "Choose"];
         public string AddDate => words["Legg til datoen", "Legg til datoen", "Add the date"];
-        public string PublishOnly => words["Publiser uten påmelding", "Publiser utan påmelding", "Publish without sign-up"];
         public string SaveActivity => words["Lagre utkastet", "Lagre utkastet", "Save the draft"];
-        public string SayWhen => words["Skriv det nye tidspunktet.", "Skriv det nye tidspunktet.", "Enter the new time."];
         public string OpenSignUp => words["Åpne påmeldingen", "Opne påmeldinga", "Open sign-up"];
         public string WasHeld => words[
             "Aktiviteten er gjennomført", "Aktiviteten er gjennomført", "The activity has taken place"];
@@ -95,8 +80,6 @@ internal static class ActivityWords
             "Når du publiserer rapporten, kan alle lese referatet og svara på evalueringa.",
             "When you publish the report, anyone can read the minutes and the answers to the evaluation."];
         public string PublishReport => words["Publiser rapporten", "Publiser rapporten", "Publish the report"];
-        public string ChangeShape => words[
-            "Flytt, avlys eller gjør digital", "Flytt, avlys eller gjer digital", "Move, cancel or go online"];
         public string Minutes => words["Referat", "Referat", "Minutes"];
         public string Evaluation => words["Evaluering", "Evaluering", "Evaluation"];
         public string Report => words["Rapport", "Rapport", "Report"];
@@ -104,7 +87,6 @@ internal static class ActivityWords
         public string Ends => words["Slutter", "Sluttar", "Ends"];
         public string InTheRoom => words["I et lokale", "I eit lokale", "In person"];
         public string OverTheNet => words["På nett", "På nett", "Online"];
-        public string BothWays => words["Begge deler", "Begge delar", "Both"];
         public string HowManySeats => words[
             "Hvor mange plasser? La stå tomt hvis det er plass til alle",
             "Kor mange plassar? La stå tomt om det er plass til alle",
@@ -128,20 +110,6 @@ internal static class ActivityWords
             "Hald av plassar til folk frå kvart senter. Ei veke før blir dei ledige for alle",
             "Keep seats for people from each centre. A week before, they open to everyone"];
         public string WhatKindOfActivity => words["Hva slags aktivitet?", "Kva slags aktivitet?", "What kind of activity?"];
-        public string ArrangeTogether => words[
-            "Arranger sammen med andre", "Arranger saman med andre", "Organise it with others"];
-        public string AskParticipants => words[
-            "Spør om mat, overnatting og transport",
-            "Spør om mat, overnatting og transport",
-            "Ask about food, a bed and transport"];
-        public string AskToArrange => words[
-            "Spør andre sentre om de vil arrangere sammen med dere",
-            "Spør andre senter om dei vil arrangere saman med dykk",
-            "Ask other centres to organise it with you"];
-        public string TimeIsOver => words[
-            "Tidspunktet er allerede over. Er det riktig?",
-            "Tidspunktet er alt over. Er det rett?",
-            "That time has already passed. Is it right?"];
         public string EmailOrTelephone => words["E-post eller telefon", "E-post eller telefon", "E-mail or phone"];
         public string MeetingLink => words[
             "Lenke til møtet på nett. Bare de som er med på nett, ser den",

@@ -6,7 +6,7 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>Shows whom a change to an activity, a house or an offering touches, before it is saved.</summary>
+/// <summary>Shows whom a change to a house or an offering touches, before it is saved.</summary>
 /// <param name="Path">Where the form was sent.</param>
 /// <param name="Activities">The people, by activity.</param>
 public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> Activities)
@@ -22,6 +22,10 @@ public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> 
 
     internal static bool IsCorrection(DeskRequest request) => request.Text(Answer) == Correction;
 
+    /// <summary>An answer has the number of the form, so that saving also ends the text kept meanwhile.</summary>
+    internal static DeskContext ContextOf(DeskRequest request) =>
+        request.HasFormNumber ? request.At with { FormNumber = request.Line("nr", 100) } : request.At;
+
     /// <summary>The page with the question about a house or an offering; null if there is nothing to ask.</summary>
     internal static async Task<DeskResponse?> Ask(
         PageRenderer renderer, DeskRequest request, PlannedChange planned, CancellationToken cancellation)
@@ -32,22 +36,13 @@ public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> 
         }
 
         var affected = await request.At.Grains.AgendaQueries.AffectedBy(request.By, planned, cancellation);
-        return await Ask(renderer, request, affected, cancellation);
-    }
-
-    /// <summary>The page with the question; null if nobody is affected.</summary>
-    internal static async Task<DeskResponse?> Ask(
-        PageRenderer renderer, DeskRequest request, ImmutableArray<AffectedActivity> affected, CancellationToken cancellation)
-    {
         List<AffectedPeople> people = [];
         foreach (var (activity, participants) in affected.Where(it => !it.Participants.IsEmpty))
         {
             people.Add(await AffectedPeople.Of(request, activity, participants, cancellation));
         }
 
-        // The answer has the number of the form, so that saving also ends the text that is kept meanwhile.
-        var at = request.HasFormNumber ? request.At with { FormNumber = request.Line("nr", 100) } : request.At;
         ChangeQuestion question = new(request.Path, [.. people]);
-        return people.Count == 0 ? null : await renderer.Desk<AffectedPeoplePage>(at, question);
+        return people.Count == 0 ? null : await renderer.Desk<AffectedPeoplePage>(ContextOf(request), question);
     }
 }

@@ -7,6 +7,42 @@ internal static class FormatChangeWords
 {
     extension(DeskWords words)
     {
+        public string ChangeShape => words["Endre eller avlys", "Endre eller avlys", "Change or cancel"];
+        public string CallItOff => words["Avlys", "Avlys", "Call off"];
+        public string PostponeIt => words["Utsett", "Utset", "Postpone"];
+        public string UndoCancellation => words["Angre avlysningen", "Angre avlysinga", "Undo the cancellation"];
+        public string UndoPostponement => words["Angre utsettelsen", "Angre utsetjinga", "Undo the postponement"];
+        public string TakesPlaceAfterAll => words[
+            "Den blir noe av likevel",
+            "Han blir noko av likevel",
+            "It takes place after all"];
+        public string OneDayOrAll => words[
+            "Én dag, eller hele kurset?",
+            "Éin dag, eller heile kurset?",
+            "One day, or the whole course?"];
+        public string WhatIsCancelled => words[
+            "Hva vil du avlyse?",
+            "Kva vil du avlyse?",
+            "What do you want to cancel?"];
+        public string WholeCourse => words["Hele kurset", "Heile kurset", "The whole course"];
+        public string OnlyTheDay(string day) => words[$"Bare {day}", $"Berre {day}", $"Only {day}"];
+        public string DayIsCancelled(string day) => words[
+            $"Én dag blir avlyst: {day}",
+            $"Éin dag blir avlyst: {day}",
+            $"One day is cancelled: {day}"];
+        public string ToTheNextStep => words["Gå videre", "Gå vidare", "Continue"];
+        public string LastReason => words[
+            "Grunnen til siste endring",
+            "Grunnen til siste endring",
+            "The reason for the last change"];
+        public string NamesNeedSignIn => words[
+            "Navnene ser du når du har logget inn på nytt. Du kan lagre nå.",
+            "Namna ser du når du har logga inn på nytt. Du kan lagre no.",
+            "You see the names once you have signed in again. You can save now."];
+        public string FormHasMoved => words[
+            $"Ingenting er lagret. Gjør endringen under «{words.ChangeShape}» på denne siden.",
+            $"Ingenting er lagra. Gjer endringa under «{words.ChangeShape}» på denne sida.",
+            $"Nothing is saved. Make the change under ‘{words.ChangeShape}’ on this page."];
         public string NobodyYet => words["Ingen er påmeldt ennå.", "Ingen er påmelde enno.", "Nobody has signed up yet."];
         public string StayAsTheyAre => words[
             "beholder plassen som nå", "beheld plassen som no", "will keep their seat as it is"];
@@ -14,38 +50,16 @@ internal static class FormatChangeWords
             "Mister plassen, og kommer på venteliste:",
             "Mistar plassen, og kjem på venteliste:",
             "These lose their seat, and go on the waiting list:"];
-        public string HasOtherSeats => words[
-            "Den får et annet antall plasser",
-            "Han får eit anna tal på plassar",
-            "It gets a different number of seats"];
-        public string SeatsInTheRoom => words["Plasser i lokalet", "Plassar i lokalet", "Seats in the room"];
-        public string SeatsOnTheNet => words[
-            "Plasser på nett. La stå tomt hvis det er plass til alle",
-            "Plassar på nett. La stå tomt om det er plass til alle",
-            "Seats online. Leave empty if there is room for everyone"];
         public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "must choose again by"];
-        public string WhatBecomesOfIt => words["Hva skal skje?", "Kva skal skje?", "What should happen?"];
-        public string BecomesDigital => words["Den blir på nett", "Den blir på nett", "It will be online"];
-        public string BecomesBoth => words[
-            "Den blir både i lokalet og på nett",
-            "Den blir både i lokalet og på nett",
-            "It will be both in person and online"];
-        public string BecomesPhysical => words["Den blir i lokalet", "Han blir i lokalet", "It will be in person"];
         public string IsPostponed => words[
             "Den blir utsatt, uten ny dato ennå",
             "Han blir utsett, utan ny dato enno",
             "It is postponed, with no new date yet"];
         public string IsCancelled => words["Den blir avlyst", "Den blir avlyst", "It is cancelled"];
-        public string NewTime => words[
-            "Nytt tidspunkt, hvis det endres", "Nytt tidspunkt, om det blir endra", "The new time, if it changes"];
         public string WhyTold => words[
             "Hvorfor? Alle kan lese dette. Skriv ikke om noens helse",
             "Kvifor? Alle kan lese dette. Skriv ikkje om helsa til nokon",
             "Why? Anyone can read this. Do not write about anyone’s health"];
-        public string SeeWhomFirst => words[
-            "Du ser hvem det gjelder før noe skjer.",
-            "Du ser kven det gjeld før noko skjer.",
-            "You see who is affected before anything happens."];
         public string DoIt => words["Gjør endringen", "Gjer endringa", "Make the change"];
         public string CancelActivity => words["Avlys aktiviteten", "Avlys aktiviteten", "Cancel the activity"];
         public string IsCancelledForAll => words[

@@ -7,6 +7,10 @@ internal static class LocationWords
 {
     extension(DeskWords words)
     {
+        public string UnclearMeans => words[
+            "Åpne hver av disse. Si hvor det er, med by, og hvordan folk blir med. Til da kan de være vanskelige å finne.",
+            "Opne kvar av desse. Sei kvar det er, med by, og korleis folk blir med. Til då kan dei vere vanskelege å finne.",
+            "Open each of these. Say where it is, with the town, and how people join. Until then they may be hard to find."];
         public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
         public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
         public string InHouseOf(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
@@ -16,7 +20,6 @@ internal static class LocationWords
             "Rom, eller adresse og by",
             "Rom, eller adresse og by",
             "A room, or an address and town"];
-        public string SignUpAndPrice => words["Påmelding og pris", "Påmelding og pris", "Sign-up and price"];
         public string SignUpUntil => words[
             "Siste dag for påmelding. Tomt betyr til det begynner",
             "Siste dag for påmelding. Tomt tyder til det byrjar",
@@ -29,10 +32,6 @@ internal static class LocationWords
             "Si hvor det er, og hvem som kan komme",
             "Sei kvar det er, og kven som kan kome",
             "Say where it is, and who can come"];
-        public string UnclearMeans => words[
-            "Åpne hver av disse, og svar på «Hvor er det?» og «Hvordan kommer folk?». Til da kan de mangle kart og «Bare kom».",
-            "Opne kvar av desse, og svar på «Kvar er det?» og «Korleis kjem folk?». Til då kan dei mangle kart og «Berre kom».",
-            "Open each of these, and answer ‘Where is it?’ and ‘How do people join?’. Until then they may lack a map and ‘Just come’."];
         public string NothingIsUnclear => words["Alt er avklart.", "Alt er avklart.", "Everything is settled."];
     }
 }

@@ -58,33 +58,7 @@ internal static class NotifyingWords
             "På en stengt eller avlyst dag ber vi de påmeldte ringe først. Blir aktiviteten ikke noe av, må arrangøren avlyse den også.",
             "På ein stengd eller avlyst dag ber vi dei påmelde ringje først. Blir ikkje aktiviteten noko av, må arrangøren avlyse han òg.",
             "On a closed or cancelled day, we ask those who signed up to ring first. If the activity is off, its organiser must cancel it too."];
-        public string NewEnd => words[
-            "Ny slutt, hvis den endres",
-            "Ny slutt, om han blir endra",
-            "The new end, if it changes"];
-        public string NewEndOfCourse => words[
-            "Ny slutt for hele kurset. Dager etter den utgår",
-            "Ny slutt for heile kurset. Dagar etter han går ut",
-            "The new end of the whole course. Days after it are dropped"];
-        public string HowToAddADay => words[
-            $"Trenger dere en ekstra dag, eller lengre dager? Sett slutten sent nok her, og endre programmet under «{words.CorrectActivity}».",
-            $"Treng de ein ekstra dag, eller lengre dagar? Set slutten seint nok her, og endre programmet under «{words.CorrectActivity}».",
-            $"Do you need an extra day, or longer days? Set a late enough end here, and change the programme under ‘{words.CorrectActivity}’."];
-        public string NewTimeOfNextDay => words[
-            "Nytt tidspunkt for neste dag. Dagene etter flytter med",
-            "Nytt tidspunkt for neste dag. Dagane etter flyttar med",
-            "The new time of the next day. Later days move with it"];
-        public string HasOtherPlace => words["Den får nytt sted", "Han får ny stad", "It gets a new place"];
-        public string SayWhere => words[
-            "Velg eller skriv det nye stedet.",
-            "Vel eller skriv den nye staden.",
-            "Choose or enter the new place."];
-        public string SingleDays => words[
-            "Flytt eller avlys enkelte dager",
-            "Flytt eller avlys enkelte dagar",
-            "Move or cancel single days"];
         public string MoveTo => words["Flytt til", "Flytt til", "Move to"];
-        public string DropThisDay => words["Avlys denne dagen", "Avlys denne dagen", "Cancel this day"];
 
         public string DueAtOnce => words["Med en gang", "Med ein gong", "At once"];
         public string SignUpHasClosed => words["Påmeldingen er stengt", "Påmeldinga er stengd", "Sign-up has closed"];

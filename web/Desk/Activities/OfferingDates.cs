@@ -1,4 +1,3 @@
-using NetworkBackend.Activities;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -27,7 +26,7 @@ internal static class OfferingDates
             ("tilbud", id.Value), ("tittel", text?.Title), ("om", text?.Body),
             ("fra", Field.Local(date?.Starts)), ("til", Field.Local(date?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
-            (LocationField.Name, LocationField.ValueOf(place.Location)),
-            ("format", (place.Town is null ? ActivityFormat.Digital : ActivityFormat.Physical).ToString()));
+            (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ValueOf(place.Location)),
+            ("adgang", nameof(OfferingAccess.SignUp)));
     }
 }

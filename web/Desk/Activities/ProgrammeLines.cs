@@ -28,7 +28,10 @@ internal static class ProgrammeLines
 
     /// <summary>Moves the programme with the activity's start, unchanged otherwise.</summary>
     public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, DateTimeOffset? from, DateTimeOffset starts) =>
-        [.. programme.Select(it => Kept(it, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts)))];
+        Moved(programme, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts));
+
+    public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, TimeSpan later) =>
+        [.. programme.Select(it => Kept(it, later))];
 
     /// <summary>Parses the programme. Sessions of unchanged lines keep their speakers, and move with the activity.</summary>
     /// <param name="text">The text.</param>

@@ -22,7 +22,7 @@ internal static class StartingAgain
     {
         if (HoursForm.Day(it.Text("dag")) is not { } day || activity.Starts is not { } before)
         {
-            return await refused(it.With(it.At.Words.SayWhen));
+            return await refused(it.With(it.At.Words.SayFirstDay));
         }
 
         var owner = OrganisationId.TryFrom(it.Text("hos"), out var chosen) ? chosen : it.Organisation;

@@ -114,10 +114,6 @@ internal static class NetworkDeskWords
             $"Vis hos {name} hvis dere spør andre sentre, og alle sentrene er med der",
             $"Vis hos {name} om de spør andre senter, og alle sentera er med der",
             $"Show in {name} if you ask other centres, and all of these belong to it"];
-        public string AskMembers => words[
-            "Kommuner og andre organisasjoner",
-            "Kommunar og andre organisasjonar",
-            "Municipalities and other organisations"];
         public string TakeOut => words["Ta ut", "Ta ut", "Remove"];
         public string TakeOutOfNetwork => words[
             "Ta ut av nettverket",
@@ -144,14 +140,6 @@ internal static class NetworkDeskWords
             "Nytt tilbud hver uke",
             "Nytt tilbod kvar veke",
             "New weekly offering"];
-        public string AskMembersToOrganise => words[
-            "Spør dem om å være med og arrangere. De ser ikke hvem som kommer.",
-            "Spør dei om å vere med og arrangere. Dei ser ikkje kven som kjem.",
-            "Ask them to help organise. They do not see who comes."];
-        public string OtherPartners => words[
-            "Andre dere samarbeider med",
-            "Andre de samarbeider med",
-            "Others that you work with"];
         public string StopOrganising => words[
             "Vi er ikke med likevel",
             "Vi er ikkje med likevel",

@@ -26,11 +26,6 @@ internal static class VersionWords
             "Velg, og lagre igjen. Det er ikke lagret ennå.",
             "Vel, og lagre igjen. Det er ikkje lagra enno.",
             "Choose, and save again. It is not saved yet."];
-        public string PublishedMeanwhile => words[
-            "Aktiviteten er publisert i mellomtiden, med tidspunktet som står der nå. Flytt den med lenken over skjemaet. Det andre du skrev, kan du lagre.",
-            "Aktiviteten er publisert i mellomtida, med tidspunktet som står der no. Flytt han med lenkja over skjemaet. Det andre du skreiv, kan du lagre.",
-            "The activity has been published in the meantime, with the time shown now. Move it with the link above the "
-            + "form. You can save the rest of what you wrote."];
         public string EarlierVersions => words["Tidligere versjoner", "Tidlegare versjonar", "Earlier versions"];
         public string VersionsLead => words[
             "Her er alt som har vært lagret, det nyeste først. Ingenting blir borte når du tar tilbake en tidligere versjon.",

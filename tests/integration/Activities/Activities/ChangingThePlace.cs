@@ -28,7 +28,7 @@ public class ChangingThePlace(RunningGateway gateway)
         await organiser.Press("Lagre", ("sted", "Skoleveien 9, Elverum"));
         Assert.Contains("Disse får e-post: Kari", organiser.Text, StringComparison.Ordinal);
         Assert.Equal("Storgata 1, Hamar", (await gateway.Public.Get(there)).Text("place"));
-        await organiser.Press("Lagre og gi beskjed");
+        await organiser.Press("Lagre og gi beskjed", ("grunn", "Oppussing"));
 
         Assert.Contains("Sted: Skoleveien 9, Elverum", (await gateway.Mail(hers, 2)).Text, StringComparison.Ordinal);
         Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
@@ -52,9 +52,9 @@ public class ChangingThePlace(RunningGateway gateway)
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
-        await organiser.Press(
-            "Den får nytt sted", ("grunn", "Oppussing"), ("sted", "Elverum"), ("avlys-2099-01-20", "on"), ("flytt-2099-01-21", "2099-01-28T17:00"));
-        await organiser.Press(organiser.Page.QuerySelector("button[value=gjor]")!.TextContent);
+        await organiser.Press("Avlys", ("sted", "Elverum"), ("dag", "2099-01-21"), ("dag-til", "2099-01-28T17:00"));
+        await organiser.Press("Gå videre", ("avlyst-dag", "2099-01-20"));
+        await organiser.Press("Gjør endringen");
 
         var saved = await gateway.Public.Get($"/v1/activities/{id}");
         Assert.Equal("Elverum", saved.Text("place"));
@@ -67,17 +67,20 @@ public class ChangingThePlace(RunningGateway gateway)
         const string Question = "Si hvor det er, og hvem som kan komme";
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
-        await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press(
-            "Publiser, og åpne påmeldingen", ("tittel", "Høring"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"),
-            ("sted", "Stortinget"), ("pris", "50 kroner"), ("frist", "2099-01-10"));
-        var there = $"/v1/activities/{organiser.Link().Split('/')[^1]}";
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = centre, kind = "debate", title = "Høring", format = "physical", pools = new { physical = new { } },
+            starts = "2099-01-19T18:00", ends = "2099-01-19T20:00", signUpUntil = "2099-01-10", price = "50 kroner",
+            place = "Biblioteket", location = new { kind = "elsewhere" }, access = "sign-up",
+        });
+        var there = $"/v1/activities/{created.IsStatus(201).Text("id")}";
+        (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}");
         Assert.Contains(Question, organiser.Text, StringComparison.Ordinal);
         await organiser.Follow("Det som står på programmet");
         await organiser.Open(organiser.Page.QuerySelector(".tasks a")!.GetAttribute("href")!);
-        await organiser.Press("Lagre", ("hvor", "annet"), ("adgang", "ContactFirst"), ("pris", ""));
+        await organiser.Press("Lagre", ("sted", "Biblioteket, Hamar"), ("adgang", "ContactFirst"), ("pris", ""));
         await organiser.Open($"/desk/{centre}");
 
         var saved = await gateway.Public.Get(there);

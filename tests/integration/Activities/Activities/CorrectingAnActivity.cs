@@ -71,6 +71,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
         Refusal?[] refusals =
         [
             (await activity.VisibleRegistrations(old, null, null, 9, default)).Refusal,
+            (await activity.Registrations(old, null, null, 9, default)).Refusal,
             (await activity.Registration(old, who, default)).Refusal,
             (await activity.Certificate(old, who, ActivityFileFormat.Docx, default)).Refusal,
             (await activity.ShowPrivateLink(command, who, default)).Refusal,

@@ -1,3 +1,4 @@
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Storage;
 using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
@@ -28,8 +29,7 @@ public class RestoringAMovedActivity
         {
             await staff.Follow("Legg inn tid og sted på nytt");
             var starts = $"{RestartedServer.Day(10)}T15:00";
-            await staff.Press("Den får nytt tidspunkt", ("grunn", "Flom"), ("fra", starts), ("sted", place));
-            await staff.Press("Gjør endringen");
+            await staff.ChangeActivity("Flom", ("fra", starts), ("sted", place));
 
             await AssertDoubt(place.Length == 0);
             Assert.Contains(aspects, (await server.Subjects("kari"))[^1], StringComparison.Ordinal);

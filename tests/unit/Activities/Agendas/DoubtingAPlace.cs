@@ -1,0 +1,34 @@
+using NetworkBackend.Agendas;
+
+namespace NetworkBackend.Tests.Agendas;
+
+public class DoubtingAPlace
+{
+    [Theory]
+    [InlineData(null, PlaceDoubt.NoTown)]
+    [InlineData("Biblioteket", PlaceDoubt.NoTown)]
+    [InlineData("Storgata 5", PlaceDoubt.NoTown)]
+    [InlineData("Rådhuset, 2. etasje", PlaceDoubt.NoTown)]
+    [InlineData("Kulturhuset, Torggata 100", PlaceDoubt.NoTown)]
+    [InlineData("Ved badeplassen", PlaceDoubt.NoTown)]
+    [InlineData("Nyhavn 17, København", PlaceDoubt.UnknownTown)]
+    [InlineData("Folkets hus, Göteborg", PlaceDoubt.UnknownTown)]
+    [InlineData("Biblioteket, Hamar", PlaceDoubt.None)]
+    [InlineData("Tynset rådhus", PlaceDoubt.None)]
+    [InlineData("Storgata 5, 2408 Elverum", PlaceDoubt.None)]
+    [InlineData("biblioteket i hamar", PlaceDoubt.None)]
+    public void needs_a_town_elsewhere(string? line, PlaceDoubt doubt) =>
+        Assert.Equal(doubt, ActivityPlace.DoubtOf(Location.Elsewhere, line, house: null));
+
+    [Theory]
+    [InlineData("Skoleveien 9, Elverum", PlaceDoubt.OutsideHouse)]
+    [InlineData("Skoleveien 9", PlaceDoubt.OutsideHouse)]
+    [InlineData("Biblioteket, Gjøvik", PlaceDoubt.OutsideHouse)]
+    [InlineData(null, PlaceDoubt.None)]
+    [InlineData("Kjøkkenet", PlaceDoubt.None)]
+    [InlineData("Studio 2", PlaceDoubt.None)]
+    [InlineData("Møterom Oslo", PlaceDoubt.None)]
+    [InlineData("Storgt. 12 B, Hamar", PlaceDoubt.None)]
+    public void allows_only_rooms_and_the_own_address_in_a_house(string? line, PlaceDoubt doubt) =>
+        Assert.Equal(doubt, ActivityPlace.DoubtOf(Location.At(Planned.Centre.Id), line, Planned.Centre));
+}

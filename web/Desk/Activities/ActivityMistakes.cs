@@ -1,0 +1,102 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Activities;
+
+/// <summary>
+/// What is missing or contradictory in the form of an activity. A draft may be incomplete,
+/// and a public activity is asked only about what the form changes.
+/// </summary>
+internal sealed class ActivityMistakes(TypedActivity typed)
+{
+    private DeskRequest Request => typed.Request;
+
+    private DeskWords Words => Request.At.Words;
+
+    private bool Publishes => typed.IsDraft && Request.Button == ActivityForm.Publish;
+
+    public async Task<PlaceDoubt> CheckPlace(CancellationToken cancellation)
+    {
+        var isDue = ActivityForm.Publishes(Request) || Changes(LocationField.Name) || Changes("sted");
+        if (!isDue || typed.Format == ActivityFormat.Digital || LocationField.In(Request) is not { } location)
+        {
+            return PlaceDoubt.None;
+        }
+
+        return await Request.At.Grains.AgendaQueries.CheckPlace(location, typed.Profile.Place, cancellation);
+    }
+
+    /// <summary>What staff have to correct, in the order of the form; empty for nothing.</summary>
+    public string ToCorrect(PlaceDoubt place)
+    {
+        string?[] all = [OfTime(), OfPlace(place), OfAccess(), OfDeadline(), OfProgramme()];
+        return string.Join(' ', all.OfType<string>());
+    }
+
+    /// <summary>What is unusual, but may be meant; empty for nothing.</summary>
+    public string ToConfirm(PlaceDoubt place)
+    {
+        string?[] all =
+        [
+            Publishes && typed.IsPast ? Words.TimeIsOver : null,
+            place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
+        ];
+        return string.Join(' ', all.OfType<string>());
+    }
+
+    private bool Changes(string input) => !typed.IsDraft && typed.IsChanged(input);
+
+    private string? OfTime() => typed.Schedule switch
+    {
+        { IsChanged: true } when Request.Has("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
+        { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
+        { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" => Words.SayWhen,
+        _ when Request.Line("dag").Length > 0 && Request.Time("dag-til") is null => Words.SayWhereDayMoves,
+        { IsCourse: true, HasOtherStart: true, HasOtherProgramme: true } => Words.OneMoveAtATime,
+        { DayMoves.IsEmpty: false } and ({ HasOtherStart: true } or { HasOtherProgramme: true }) =>
+            Words.OneMoveAtATime,
+        _ => null,
+    };
+
+    private string? OfPlace(PlaceDoubt doubt) => doubt switch
+    {
+        PlaceDoubt.NoTown => Words.SayTown,
+        PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
+        _ when typed.Format == ActivityFormat.Digital || LocationField.In(Request) is not null => null,
+        _ when Publishes || Changes(LocationField.Name) => Words.SayWhere,
+        _ => null,
+    };
+
+    private string? OfAccess()
+    {
+        var isDue = Publishes || Changes("adgang");
+        var isOnline = typed.Format == ActivityFormat.Digital;
+        var hasSignUp = typed.Profile.SignUpUrl is not null || typed.SignUpUntil is not null;
+        return typed.Profile.Access switch
+        {
+            null when isDue => Words.SayHowToJoin,
+            OfferingAccess.WalkIn when isOnline && (isDue || Changes(LocationField.Name)) => Words.OnlineNeedsLink,
+            OfferingAccess.WalkIn when isDue && hasSignUp => Words.WalkInHasSignUp,
+            OfferingAccess.WalkIn when Publishes && Request.Number("plasser") > 0 => Words.WalkInHasSignUp,
+            _ => null,
+        };
+    }
+
+    private string? OfDeadline()
+    {
+        if (typed.SignUpUntil is not { } day)
+        {
+            return Request.Line("frist").Length > 0 ? Words.NoSuchDay : null;
+        }
+
+        var isDue = typed.IsChanged("frist") || (Publishes && !typed.IsPast);
+        return isDue && day < Request.At.Site.Today ? Words.SignUpDayHasPassed : null;
+    }
+
+    private string? OfProgramme() =>
+        typed.Schedule.ReadProgramme().Wrong is { } line ? Words.ProgrammeLine(line) : null;
+}
