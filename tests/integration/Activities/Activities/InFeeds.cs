@@ -221,7 +221,9 @@ public class InFeeds
             Assert.True((await silo.Grains.Membership(network, Sagatun).Accept(ByOperator(), null, none)).Succeeded);
         }
 
-        await Arranged(silo, conference with { Profile = conference.Profile with { Network = network } });
+        // Only an operator can name a network for an outsider.
+        var inNetwork = conference with { Profile = conference.Profile with { Network = network } };
+        await Arranged(silo, inNetwork, byOperator: !isMember);
         await IsWith(silo, Sagatun, Kbt);
         Assert.Equal(times, await Times(silo, FeedId.OfNetwork(network)));
     }
@@ -252,17 +254,18 @@ public class InFeeds
         (await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none)).Count(it => it.Update == told);
 
     /// <summary>Confirmed by sagatun with kbt; varres has not answered and bikuben has declined.</summary>
-    private static async Task Arranged(SiloHost silo, NewActivity activity)
+    private static async Task Arranged(SiloHost silo, NewActivity activity, bool byOperator = false)
     {
-        await Proposed(silo, activity);
+        await Proposed(silo, activity, byOperator);
         Assert.True((await There(silo).Confirm(Does(Sagatun), null, none)).Succeeded);
         await Delivered(silo);
     }
 
-    private static async Task Proposed(SiloHost silo, NewActivity activity)
+    private static async Task Proposed(SiloHost silo, NewActivity activity, bool byOperator = false)
     {
         await Centres(silo);
-        Assert.True((await There(silo).Propose(Does(Sagatun), activity, none)).Succeeded);
+        var proposer = byOperator ? ByOperator() : Does(Sagatun);
+        Assert.True((await There(silo).Propose(proposer, activity, none)).Succeeded);
         Assert.True((await There(silo).Accept(Does(Kbt), Kbt, none)).Succeeded);
         Assert.True((await There(silo).Leave(Does(Bikuben), Bikuben, none)).Succeeded);
     }

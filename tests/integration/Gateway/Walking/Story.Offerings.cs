@@ -29,7 +29,7 @@ internal sealed partial class Story
         await Delete($"{there}/dates/2027-03-08");
         await Post($"{there}/check");
         await Patch(there, new { location = new { kind = "house", centre = invited } }, there);
-        await Post($"{there}/hosts/{invited}", new { agrees = true });
+        await Post($"{there}/hosts/{invited}", new { agrees = true }, own: invited);
         await Post($"{there}/pause");
         await Post($"{there}/publish");
         await Post($"{there}/end");
