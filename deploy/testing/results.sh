@@ -108,7 +108,9 @@ list_failures() {
 report() {
   local trials="$root/artifacts/trials.txt" line
   if [ -f "$trials" ]; then
-    sort -u "$trials" | grep -v 'left out' | sed '1i == trials'
+    # The long tests are also run for their figures, such as the pauses of a failover.
+    if [ -n "${NETWORK_TEST_LONG:-}" ]; then sort -u "$trials" | grep -v 'left out' | sed '1i == trials'; fi
+    echo "== the trials' seeds and figures are in artifacts/trials.txt"
     while read -r line; do skip "${line/left out, /}"; done < <(sort -u "$trials" | grep 'left out')
   fi
   printf '%s' "$failures" "$warnings" "$skipped"
