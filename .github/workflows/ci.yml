@@ -28,4 +28,7 @@ jobs:
       - uses: actions/setup-dotnet@v4.3.1
         with:
           dotnet-version: 10.0.401
+      - uses: actions/setup-node@v4.4.0
+        with:
+          node-version: 22.14.0 # Debian's is older than the TypeScript client supports.
       - run: bash .ci/run
