@@ -129,7 +129,8 @@ describe() {
   sed -n "s|^In English .*/logg-inn|Example centres   $site/logg-inn|p" "$home/silo-1.out"
   cat <<TEXT
 Logs              $home/*.log
-Sign in           $site/logg-inn?kode=$code  (once, within a day)
+Sign in           $site/logg-inn?kode=$code
+                  This link works once, within a day.
 
 Sign in, and watch the silos at $site/drift. Then, in another terminal:
 

@@ -127,20 +127,26 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             new[] { UpdateState.Draft, UpdateState.Inviting }.Select(state => Read(staff, any with { Owner = centre, State = state }, cancellation)));
         return
         [
-            .. invitations.Select(it => Waits(
-                it.Update.Centres.Any(other => other.Id == centre && other.IsAskedAgain) ? WaitingTypes.Changed : WaitingTypes.Consent,
-                it) with
-            {
-                AskedBy = it.Update.Owner,
-                Version = it.Update.Version,
-                UpdateTime = it.Update.Published ?? it.Update.Created,
-            }),
+            .. invitations.Select(Invitation),
             .. unread.Select(it => it.Update.Owner == centre ? Waits(WaitingTypes.Answered, it) with { Deadline = null }
                 : Waits(WaitingTypes.Corrected, it) with { Deadline = null, AskedBy = it.Update.Owner, Version = it.Update.Version }),
             .. from it in unpublished.SelectMany(it => it)
                where it.Update.PublishAt is null && it.Update.Centres.All(other => other.Consent != ConsentState.Invited)
                select Waits(it.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, it),
         ];
+
+        WaitingTask Invitation(UpdateSummary summary)
+        {
+            var update = summary.Update;
+            var isAskedAgain = update.Centres.Any(it => it.Id == centre && it.IsAskedAgain);
+            var type = isAskedAgain ? WaitingTypes.Changed : WaitingTypes.Consent;
+            return Waits(type, summary) with
+            {
+                AskedBy = update.Owner,
+                Version = update.Version,
+                UpdateTime = update.Published ?? update.Created,
+            };
+        }
 
         static WaitingTask Waits(string type, UpdateSummary it) => new(type, it.Texts.FirstOrDefault()?.Title ?? "", it.Update.PublishAt, Update: it.Update.Id)
         {

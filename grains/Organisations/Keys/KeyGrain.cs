@@ -27,8 +27,16 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         IssueWithSecret(command, request, secrets.For(Id, command.Id), cancellation);
 
     public Task<Outcome<KeyView>> IssueAfter(
-        Command command, KeyRequest request, string code, CancellationToken cancellation) =>
-        IssueWithSecret(command, request, SignInChain.Next(code), cancellation);
+        Command command, KeyRequest request, string code, CancellationToken cancellation)
+    {
+        var secret = SignInChain.Next(code);
+        if (KeyId.In(secret) != Id)
+        {
+            throw new ArgumentException("The next code belongs to another key.", nameof(code));
+        }
+
+        return IssueWithSecret(command, request, secret, cancellation);
+    }
 
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
         (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it => it.State.View(Id, null, null));

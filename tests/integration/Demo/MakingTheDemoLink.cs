@@ -39,7 +39,9 @@ public sealed class MakingTheDemoLink
         Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
         var codes = SignInChain.From((await silo.Get<DemoLeader>().Link(none))!).Take(4);
         var targets = await Task.WhenAll(codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none)));
-        Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune", ""], targets.Select(it => $"{it.Value?.Organisation}"));
+        var centres = targets[..3].Select(it => $"{it.Value?.Organisation}");
+        Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], centres);
+        Assert.False(targets[3].Succeeded);
 
         Assert.True((await person.Erase(ByOperator("erase"), none)).Succeeded);
         Assert.Null(await silo.Get<DemoLeader>().Link(none));
