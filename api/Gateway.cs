@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Desk;
@@ -22,6 +23,7 @@ using NetworkBackend.Api.Push;
 using NetworkBackend.Api.Site;
 using NetworkBackend.Api.Site.Outages;
 using NetworkBackend.Api.Webhooks;
+using NetworkBackend.Changes;
 using NetworkBackend.Files;
 using NetworkBackend.Pictures;
 using NetworkBackend.Web;
@@ -44,6 +46,7 @@ internal static class Gateway
         }
 
         services.AddSingleton<IOutgoingGrainCallFilter, DependentItemsFilter>();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(it => new TokenReader(

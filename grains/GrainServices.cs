@@ -30,6 +30,7 @@ internal static partial class GrainServices
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
         services.AddSingleton<IHouseSource>(it => it.GetRequiredService<AgendaSourcesCopy>());
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
         AddSingletons(services);
         AddScoped(services);

@@ -29,6 +29,13 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
             : SiteRefusals.NoSuchPage;
     }
 
+    /// <summary>True if the page at a path can have many megabytes.</summary>
+    public bool CanBeLarge(string path)
+    {
+        var parts = Split(path).Path[1..].Split('/');
+        return sections.Any(it => it.CanBeLarge(parts));
+    }
+
     /// <summary>The language that a path selects, and the path without its prefix.</summary>
     public static (SiteWords Words, string Path) Split(string path)
     {

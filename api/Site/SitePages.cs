@@ -17,7 +17,9 @@ internal sealed class SitePages(Web.Site site, OldSites old, ResponseCache cache
     /// <param name="path">The main path of the page, if the request uses another one.</param>
     public async Task Show(HttpContext http, string? path = null)
     {
-        Visit visit = new(PageAddress.Of(http.Request, path), http.Request.Host.Host, CacheRequest.Of(http, isDocument: true));
+        var address = PageAddress.Of(http.Request, path);
+        var size = site.CanBeLarge(address.Path) ? OutputSize.Document : OutputSize.Page;
+        Visit visit = new(address, http.Request.Host.Host, CacheRequest.Of(http, size));
         if (outages.CopyFor(http.Request) is not { } copy)
         {
             await (await Answer(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);

@@ -45,7 +45,7 @@ internal static class StorageServices
             .AddSingleton<CommitQueue>()
             .AddSingleton<IEventStore, EventStore>()
             .AddSingleton<IReadModel, ReadModel>()
-            .AddSingleton<ISearchIndex, SearchIndex>()
+            .AddSingleton<ISearchIndex, LimitedSearchIndex>()
             .AddSingleton<SearchTermsRebuild>()
             .AddSingleton<ReadModelRebuild>()
             .AddSingleton<UndeliveredFeedNews>()

@@ -94,12 +94,17 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             Centres = [id], IsFromNow = true, WithRoughTimes = true, LaterActivities = ActivitiesShown, WithAnyTime = true,
         };
         var soon = grains.AgendaQueries.Read(week, null, MostDates, cancellation);
+        var pages = grains.PageQueries.OfCentre(id, MostPages, cancellation);
         var news = await News(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture ? await grains.PictureQueries.Find([picture], cancellation) : [];
-        var doors = (await asked)!;
+        if (await asked is not { } doors)
+        {
+            // The centre is being opened right now: its grain is ahead of this page's version.
+            return SiteRefusals.NoSuchPage;
+        }
+
         var page = await renderer.Render<CentrePage>(at, new ShownCentre(
-            centre.Value, doors, news, await soon, pictures.FirstOrDefault(),
-            await grains.PageQueries.OfCentre(id, MostPages, cancellation)));
+            centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages));
         return page.RightUntilChange(doors.Door);
     }
 

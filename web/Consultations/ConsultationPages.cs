@@ -47,6 +47,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         _ => null,
     };
 
+    public bool CanBeLarge(string[] path) => path is ["horingssvar", _];
+
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry.All<ConsultationView>(
             (last, most) => grains.ConsultationQueries.List(Caller.Public, null, null, last is null ? null : new(last.Deadline, last.Id), most, cancellation),

@@ -29,22 +29,26 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     /// <summary>How much older than the newest the large story can be.</summary>
     private static readonly TimeSpan stillNew = TimeSpan.FromDays(45);
 
-    /// <param name="grains">The grains.</param>
+    /// <summary>The entries to choose from.</summary>
+    public static async Task<ImmutableArray<FeedEntry>> ReadNewest(
+        IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+    {
+        var ofCentres = RegionalCentres(at).Select(it => FeedId.OfCentre(it.Id));
+        var newest = await grains.FeedQueries.Newest([FeedId.All, FeedId.Joint, .. ofCentres], LookedThrough, cancellation);
+        return await grains.WithoutActivities(newest, cancellation);
+    }
+
+    /// <param name="newest">The result of <see cref="ReadNewest"/>.</param>
     /// <param name="at">The context of the page.</param>
     /// <param name="elsewhere">Updates that other parts of the page stand for.</param>
-    /// <param name="cancellation">Cancels the call.</param>
-    public static async Task<FrontNews> Read(
-        IGrainFactory grains, SiteContext at, IEnumerable<UpdateId> elsewhere, CancellationToken cancellation)
+    public static FrontNews Choose(ImmutableArray<FeedEntry> newest, SiteContext at, IEnumerable<UpdateId> elsewhere)
     {
         HashSet<UpdateId> shown = [.. elsewhere];
-        var centres = at.Centres.Where(it => it.Profile.Kind == CentreKind.Regional).Take(MostCentres).ToArray();
-        ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. centres.Select(it => FeedId.OfCentre(it.Id))];
-        var newest = await grains.WithoutActivities(await grains.FeedQueries.Newest(feeds, LookedThrough, cancellation), cancellation);
         var joint = newest.Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMember(id)) > 1).Take(MostJoint).ToArray();
         shown.UnionWith(joint.Select(it => it.Update));
 
         List<RegionalNews> regional = [];
-        foreach (var centre in centres)
+        foreach (var centre in RegionalCentres(at))
         {
             var entry = newest.FirstOrDefault(it => IsNew(it) && it.Owner == centre.Id)
                 ?? newest.FirstOrDefault(it => IsNew(it) && it.Centres.Contains(centre.Id));
@@ -60,4 +64,7 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
 
         bool IsNew(FeedEntry entry) => !shown.Contains(entry.Update);
     }
+
+    private static IEnumerable<CentreView> RegionalCentres(SiteContext at) =>
+        at.Centres.Where(it => it.Profile.Kind == CentreKind.Regional).Take(MostCentres);
 }

@@ -51,8 +51,9 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         };
         var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
         var consultations = ConsultationPages.Newest(grains, ConsultationsShown, cancellation);
+        var newest = await FrontNews.ReadNewest(grains, at, cancellation);
         var signed = await consultations;
-        var news = await FrontNews.Read(grains, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>(), cancellation);
+        var news = FrontNews.Choose(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
         var toVisit = DoorsOnPages.Split(await doors).ToVisit;
         ShownFront front = new(toVisit, (await soon).Items, news.Stories.FirstOrDefault(), [.. news.Stories.Skip(1)], signed)
         {

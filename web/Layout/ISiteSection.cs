@@ -16,6 +16,9 @@ internal interface ISiteSection : ISingleton
     /// <param name="cancellation">Cancels the call.</param>
     Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation);
 
+    /// <summary>True if the page at a path can have many megabytes. Few of those are rendered at a time.</summary>
+    bool CanBeLarge(string[] path) => false;
+
     /// <summary>The pages that search engines should know.</summary>
     IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) => AsyncEnumerable.Empty<SitemapEntry>();
 }

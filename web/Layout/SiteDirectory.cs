@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Centres;
+using NetworkBackend.Changes;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Pictures;
@@ -20,16 +21,32 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
     public async Task<SiteContext> WithNames(SiteContext at, CancellationToken cancellation)
     {
-        // Networks and the terms of boards end with a day, without a change.
-        var version = (await LastChange(cancellation), at.Today);
-        if (Volatile.Read(ref known) is not { } names || names.Version != version)
-        {
-            Volatile.Write(ref known, names = await Read(version, cancellation));
-        }
-
+        var names = await Current(at, cancellation);
         at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
         at = at with { MemberTelephones = names.MemberTelephones };
         return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
+    }
+
+    private async Task<Names> Current(SiteContext at, CancellationToken cancellation)
+    {
+        // Networks and the terms of boards end with a day, without a change.
+        var today = at.Today;
+        var check = VersionCheck.Begin(at.Now);
+        var names = Volatile.Read(ref known);
+        if (names is not null && names.Version.Day == today && check?.IsCoveredBy(names.Check) == true)
+        {
+            return names;
+        }
+
+        var version = (await LastChange(cancellation), today);
+        names = Volatile.Read(ref known);
+        if (names is null || names.Version != version)
+        {
+            names = await Read(version, cancellation);
+        }
+
+        Volatile.Write(ref known, names with { Check = check ?? names.Check });
+        return names;
     }
 
     private async Task<Names> Read((long, DateOnly) version, CancellationToken cancellation)
@@ -59,5 +76,8 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private sealed record Names(
         (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
         ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions, ImmutableDictionary<OrganisationId, ShownPicture> Logos,
-        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones);
+        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones)
+    {
+        public VersionCheck? Check { get; init; }
+    }
 }

@@ -35,6 +35,8 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
         _ => null,
     };
 
+    public bool CanBeLarge(string[] path) => path is [var file] && file.StartsWith("sitemap-", StringComparison.Ordinal);
+
     /// <summary>Returns <c>robots.txt</c>, which excludes search results and the API.</summary>
     private static SitePage Robots(SiteContext at) =>
         new($"User-agent: *\nDisallow: /sok\nDisallow: /nn/sok\nDisallow: /en/sok\nDisallow: /v1/\n\nSitemap: {at.Host}/sitemap.xml\n")

@@ -116,6 +116,40 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     /// <summary>Shows one update, in the requested language or else that of the interface, if it has such a text.</summary>
     private async Task<Outcome<SitePage>> Item(SiteContext at, UpdateId id, string? language, CancellationToken cancellation)
     {
+        if (await grains.SyndicationQueries.PublicUpdate(id, cancellation) is not { } update)
+        {
+            return await Absent(at, id, cancellation);
+        }
+
+        var entry = update.Entry;
+        var text = Languages.Choose(entry.Texts, language ?? at.Words.Language, it => it.Language)!;
+
+        // The words in an old link can be those of a title that was erased. Links on the page have those of today.
+        at = at with { Path = at.Links.Of(id, text.Title)[at.Words.Prefix.Length..] };
+        var via = entry.Via is { } link && Uri.TryCreate(link, UriKind.Absolute, out var uri)
+            && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
+        var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
+        var announced = update.IsAnnouncement ? await grains.UpdateQueries.Announced(id, cancellation) : null;
+        if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
+        {
+            // Whoever taps the headline wants the text, and not the sentence that announces it.
+            return new SitePage(null, at.Links.Of(opEd, null));
+        }
+
+        var recommendations = update.IsMaterial ? await grains.Recommendations(id).Get(Caller.Public, cancellation) : null;
+        var page = await renderer.Render<UpdatePage>(
+            at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
+            {
+                Networks = update.Networks,
+                OlderFiles = entry.Files.IsEmpty ? [] : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
+                Recommendations = recommendations?.Value,
+            });
+        return page.RightUntilChange(doors.AsSpan());
+    }
+
+    /// <summary>The grain decides what the public may learn about an update that has no page.</summary>
+    private async Task<Outcome<SitePage>> Absent(SiteContext at, UpdateId id, CancellationToken cancellation)
+    {
         var update = await grains.Update(id).Get(Caller.Public, cancellation);
         if (!update.Succeeded)
         {
@@ -127,32 +161,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return new SitePage(null, at.Links.Of(same, null));
         }
 
-        if (await grains.SyndicationQueries.Entry(id, cancellation) is not { } entry)
-        {
-            return SiteRefusals.NoTextLeft;
-        }
-
-        var text = Languages.Choose(entry.Texts, language ?? at.Words.Language, it => it.Language)!;
-
-        // The words in an old link can be those of a title that was erased. Links on the page have those of today.
-        at = at with { Path = at.Links.Of(id, text.Title)[at.Words.Prefix.Length..] };
-        var via = entry.Via is { } link && Uri.TryCreate(link, UriKind.Absolute, out var uri)
-            && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
-        var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
-        var announced = entry.IsImported ? null : await grains.UpdateQueries.Announced(id, cancellation);
-        if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
-        {
-            // Whoever taps the headline wants the text, and not the sentence that announces it.
-            return new SitePage(null, at.Links.Of(opEd, null));
-        }
-
-        var page = await renderer.Render<UpdatePage>(
-            at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
-            {
-                Networks = update.Value.Content.Networks,
-                OlderFiles = entry.Files.IsEmpty ? [] : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
-                Recommendations = update.Value.Content.Material is null ? null : (await grains.Recommendations(id).Get(Caller.Public, cancellation)).Value,
-            });
-        return page.RightUntilChange(doors.AsSpan());
+        // With a text, it was published between the two reads.
+        return update.Value.Content.Texts.IsEmpty ? SiteRefusals.NoTextLeft : SiteRefusals.NoSuchPage;
     }
 }

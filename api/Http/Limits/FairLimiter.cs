@@ -6,7 +6,8 @@ namespace NetworkBackend.Api.Http.Limits;
 /// Limits concurrent expensive work. Each client has one request in the queue at a time, so that a client with many requests delays others by one only.
 /// </summary>
 /// <param name="atOnce">How many run at once.</param>
-internal class FairLimiter(int atOnce) : IDisposable
+/// <param name="mostClients">How many clients may run or wait. Further ones are refused at once.</param>
+internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDisposable
 {
     private readonly SemaphoreSlim all = new(atOnce, atOnce);
     private readonly Dictionary<ClientKey, Own> owns = [];
@@ -26,7 +27,7 @@ internal class FairLimiter(int atOnce) : IDisposable
         }
     }
 
-    /// <summary>Waits for a slot, which is released when disposed; null if the wait was too long.</summary>
+    /// <summary>Waits for a slot, which is released when disposed; null if the queue or the wait was too long.</summary>
     public Task<IDisposable?> Enter(HttpContext http)
     {
         http.Features.Get<RequestSlot>()?.Leave();
@@ -35,7 +36,12 @@ internal class FairLimiter(int atOnce) : IDisposable
 
     internal async Task<IDisposable?> Enter(ClientKey client, CancellationToken aborted)
     {
-        Turn turn = new(this, client, Add(client));
+        if (TryAdd(client) is not { } own)
+        {
+            return null;
+        }
+
+        Turn turn = new(this, client, own);
         var isEntered = false;
         try
         {
@@ -56,10 +62,15 @@ internal class FairLimiter(int atOnce) : IDisposable
         GC.SuppressFinalize(this);
     }
 
-    private Own Add(ClientKey client)
+    private Own? TryAdd(ClientKey client)
     {
         lock (owns)
         {
+            if (owns.Count >= mostClients && !owns.ContainsKey(client))
+            {
+                return null;
+            }
+
             var own = owns.GetValueOrDefault(client) ?? (owns[client] = new());
             own.Number++;
             return own;

@@ -17,8 +17,11 @@ internal sealed partial class CacheLease(
     private volatile Grant? grant;
 
     /// <summary>The responses that may be served now; null without a lease.</summary>
-    public ResponseStore? Store =>
-        grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held.Store : null;
+    public ResponseStore? Store => Current?.Store;
+
+    /// <summary>The version that includes every acknowledged write, with its responses; null without a lease.</summary>
+    public Grant? Current =>
+        grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held : null;
 
     /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
     public async Task Hold(IPublicVersionGrain grain, CancellationToken stopping)
@@ -83,5 +86,5 @@ internal sealed partial class CacheLease(
     /// <param name="Asked">When the call was sent, as a timestamp. The grain counts from its arrival, which is later.</param>
     /// <param name="Store">The responses of that version.</param>
     /// <param name="IsLost">True after a failed call, until the next answer.</param>
-    private sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store, bool IsLost = false);
+    internal sealed record Grant(PublicVersion Version, long Asked, ResponseStore Store, bool IsLost = false);
 }

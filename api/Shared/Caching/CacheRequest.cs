@@ -25,12 +25,21 @@ internal readonly record struct CacheKey(bool IsHttps, string Host, string Targe
 
 /// <summary>What the cache needs of a request. Rendering can outlast the request itself.</summary>
 /// <param name="Key">Its address; null to bypass the cache.</param>
-/// <param name="IsDocument">True for pages and files, which wait for the <see cref="RenderLimiter"/>.</param>
+/// <param name="Size">Decides where it waits in the <see cref="RenderLimiter"/>.</param>
 /// <param name="Client">Who waits there.</param>
 /// <param name="Slot">The capacity that it gives back meanwhile.</param>
 /// <param name="Cost">The tokens of the rate limit that it costs.</param>
-internal sealed record CacheRequest(CacheKey? Key, bool IsDocument, ClientKey Client, RequestSlot? Slot, int Cost = 1)
+internal sealed record CacheRequest(CacheKey? Key, OutputSize Size, ClientKey Client, RequestSlot? Slot, int Cost = 1)
 {
-    public static CacheRequest Of(HttpContext http, bool isDocument) =>
-        new(CacheKey.Of(http), isDocument, RateLimits.Of(http, http.Caller()), http.Features.Get<RequestSlot>(), RequestCosts.Of(http));
+    /// <summary>True if it has search words.</summary>
+    public bool IsSearch { get; init; }
+
+    public static CacheRequest Of(HttpContext http, OutputSize size)
+    {
+        var client = RateLimits.Of(http, http.Caller());
+        return new(CacheKey.Of(http), size, client, http.Features.Get<RequestSlot>(), RequestCosts.Of(http))
+        {
+            IsSearch = !string.IsNullOrWhiteSpace(http.Request.Query["q"]),
+        };
+    }
 }

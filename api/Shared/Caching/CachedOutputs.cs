@@ -18,7 +18,8 @@ internal static class CachedOutputs
     {
         var http = context.HttpContext;
         var responses = http.GetEndpoint()!.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>();
-        var request = CacheRequest.Of(http, isDocument: responses.Any(it => it.Type == typeof(Stream)));
+        var isFile = responses.Any(it => it.Type == typeof(Stream));
+        var request = CacheRequest.Of(http, isFile ? OutputSize.Document : OutputSize.List);
         var cache = http.RequestServices.GetRequiredService<ResponseCache>();
         return await cache.Get(request, async () => (IResult)(await next(context))!, http.RequestAborted);
     }

@@ -3,6 +3,7 @@ using NetworkBackend.Api.Http.Addresses;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Limits;
 using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Changes;
 
 namespace NetworkBackend.Api.Caching;
 
@@ -33,18 +34,19 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
     /// <param name="waiting">Stops waiting for others.</param>
     public async Task<IResult> Get(CacheRequest request, Func<Task<IResult>> render, CancellationToken waiting)
     {
-        if (await Find(request.Key, waiting) is { } cached)
+        // Readers of one slow search must not wait for it here, where they hold the capacity of all reads.
+        if (!request.IsSearch && await Find(request.Key, waiting) is { } cached)
         {
             return cached;
         }
 
-        if (!request.IsDocument)
+        if (limiter.For(request.Size, request.IsSearch) is not { } slots)
         {
             return await Render(request, render);
         }
 
         request.Slot?.Leave();
-        using var turn = await limiter.Enter(request.Client, waiting);
+        using var turn = await slots.Enter(request.Client, waiting);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;
@@ -72,11 +74,12 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
     private async Task<IResult> Render(CacheRequest request, Func<Task<IResult>> render)
     {
         // The store is chosen before any data is read. After a write meanwhile, no new request looks into it.
-        if (request.Key is not { } key || lease.Store is not { } store)
+        if (request.Key is not { } key || lease.Current is not { Store: var store, Version: var version })
         {
             return await render();
         }
 
+        VersionCheck.ReadAt(version);
         var started = clock.GetUtcNow();
         TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
         store.Rendering.TryAdd(key, done.Task);

@@ -46,6 +46,11 @@ internal sealed partial class OutagePages(
             }
 
             var answer = await real;
+            if (answer is Problem { Status: StatusCodes.Status503ServiceUnavailable })
+            {
+                return null;
+            }
+
             wasRendered[kind] = true;
             return answer;
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Changes;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Journals;
 
@@ -7,6 +8,7 @@ namespace NetworkBackend.Agendas;
 /// <summary>
 /// Keeps the sources of the agenda in this silo's memory. Each use first asks the public change log what has changed, and reads only that again, so the
 /// copy includes everything that was acknowledged (ADR 45). Thread-safe: of callers that meet, one renews the copy, and the others use its result.
+/// Public responses of one version share that question (<see cref="VersionCheck"/>).
 /// </summary>
 internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : IHouseSource, ISingleton, IDisposable
 {
@@ -18,8 +20,30 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
 
     private readonly SemaphoreSlim renewing = new(1);
     private Copy? copy;
+    private volatile VersionCheck? lastCheck;
 
     public async Task<AgendaSources> Current(CancellationToken cancellation)
+    {
+        var check = VersionCheck.Begin(clock.GetUtcNow());
+        if (check is null)
+        {
+            return await CatchUp(cancellation);
+        }
+
+        if (!check.IsCoveredBy(lastCheck))
+        {
+            await CatchUp(cancellation);
+            lastCheck = check;
+        }
+
+        return Volatile.Read(ref copy)!.Sources;
+    }
+
+    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) => (await Current(cancellation)).Directory;
+
+    public void Dispose() => renewing.Dispose();
+
+    private async Task<AgendaSources> CatchUp(CancellationToken cancellation)
     {
         // The position that the result must include: the newest one that this call saw first.
         long? needed = null;
@@ -44,10 +68,6 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             }
         }
     }
-
-    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) => (await Current(cancellation)).Directory;
-
-    public void Dispose() => renewing.Dispose();
 
     /// <summary>Applies the changes, or reads everything if there is no list of them. Null if another caller has replaced the copy meanwhile.</summary>
     private async Task<Copy?> Renew(Copy? known, IReadOnlyList<Entry>? changes, CancellationToken cancellation)

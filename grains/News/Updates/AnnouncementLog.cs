@@ -17,6 +17,12 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
           AND a.organisation IS NULL AND a.command LIKE 'act-%:announce%') IS NOT NULL
         """;
 
+    /// <summary>The condition that the update <c>u</c> announces an activity or a joint text.</summary>
+    public const string IsAnnouncement = """
+        (SELECT 1 FROM journal a WHERE a.stream = 'update/u:' || u.id AND a.version = 1
+          AND a.organisation IS NULL AND a.command LIKE '%:announce%') IS NOT NULL
+        """;
+
     private const string Marker = ":announce";
 
     /// <summary>A source's command. The same occasion gives the same command.</summary>

@@ -24,6 +24,9 @@ internal interface IDatabase : IAsyncDisposable
     /// </summary>
     DbDataSource? Pool { get; }
 
+    /// <summary>How many queries can run at once. Known after <see cref="Open"/>.</summary>
+    int ReadConnections { get; }
+
     /// <summary>Creates the insert statements of an append.</summary>
     IInserts Inserts { get; }
 

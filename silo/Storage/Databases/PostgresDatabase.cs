@@ -41,6 +41,8 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public DbDataSource? Pool => Readers;
 
+    public int ReadConnections { get; private set; } = PoolSizes.Usual.Reads;
+
     public IInserts Inserts { get; } = new PostgresInserts();
 
     public async Task Open(CancellationToken cancellation)
@@ -53,6 +55,7 @@ internal sealed partial class PostgresDatabase : IDatabase
 
         isSized = true;
         var sizes = PoolSizes.Within(limits, options.Alone, PostgresDialect.ChosenPoolSize(options));
+        ReadConnections = sizes.Reads;
         await Readers.ShrinkTo(sizes.Reads);
         await writers.ShrinkTo(sizes.Writes);
         Sized(limits.Available, sizes.Reads, sizes.Writes);

@@ -59,6 +59,8 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public DbDataSource? Pool { get; }
 
+    public int ReadConnections => MostReaders;
+
     public IInserts Inserts { get; } = new SqliteInserts();
 
     public Task Open(CancellationToken cancellation) => thread.Do<object?>(() =>

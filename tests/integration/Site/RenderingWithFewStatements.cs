@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using NetworkBackend.Changes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Silo;
@@ -18,21 +19,52 @@ public sealed class CountingGateway : RunningGateway
 
     internal override string? DemoFile => SiloHost.DemoFile;
 
+    internal SetClock Clock { get; } = new(TestClock.Now);
+
     /// <summary>The statements of rendering a page for the second time.</summary>
     internal async Task<string[]> StatementsOf(string path)
     {
-        var site = Services.GetRequiredService<Web.Site>();
-        Assert.True((await site.Page(path, new PageQuery(), "http://localhost", TestClock.Now, CancellationToken.None)).Succeeded);
+        await Render(path, version: null);
+        return await Render(path, version: null);
+    }
+
+    /// <summary>Renders a page as a gateway with this version does, and returns the statements.</summary>
+    internal async Task<string[]> Render(string path, PublicVersion? version)
+    {
+        if (version is not null)
+        {
+            VersionCheck.ReadAt(version);
+        }
+
         statements.Clear();
         RequestContext.Set(Mark, true);
-        await site.Page(path, new PageQuery(), "http://localhost", TestClock.Now, CancellationToken.None);
+        var site = Services.GetRequiredService<Web.Site>();
+        Assert.True((await site.Page(path, new PageQuery(), "http://localhost", Clock.Now, default)).Succeeded);
         return [.. statements];
     }
 
+    /// <summary>The grain interfaces that marked calls reached, and whether a version came along.</summary>
+    internal ConcurrentQueue<(string Grain, bool HasVersion)> Calls { get; } = [];
+
     protected override void Add(IServiceCollection services)
     {
+        Clock.Set(services);
+        services.AddSingleton<IIncomingGrainCallFilter>(new CallRecorder(this));
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
         services.Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Counting((IReadModel)ActivatorUtilities.CreateInstance(it, usual), statements)));
+    }
+
+    private sealed class CallRecorder(CountingGateway gateway) : IIncomingGrainCallFilter
+    {
+        public Task Invoke(IIncomingGrainCallContext context)
+        {
+            if (RequestContext.Get(Mark) is not null)
+            {
+                gateway.Calls.Enqueue((context.InterfaceName.Split('.')[^1], VersionCheck.Begin(default) is not null));
+            }
+
+            return context.Invoke();
+        }
     }
 
     private sealed class Counting(IReadModel behind, ConcurrentQueue<string> statements) : IReadModel
@@ -54,6 +86,8 @@ public sealed class CountingGateway : RunningGateway
 
 public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture<CountingGateway>
 {
+    private readonly PublicVersion version = new(Guid.NewGuid(), Position: 7);
+
     /// <summary>One more asks whether an earlier site had this host.</summary>
     [Fact]
     public async Task holds_for_the_front_page()
@@ -69,4 +103,53 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [InlineData("/om")]
     public async Task reads_no_list_of_centres_while_none_changes(string path) =>
         Assert.DoesNotContain(await gateway.StatementsOf(path), it => it.Contains("centre_row", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("/")]
+    [InlineData("/sentre/sagatun")]
+    [InlineData("/tilbud")]
+    [InlineData("/nyheter")]
+    public async Task asks_for_no_changes_after_another_page_of_its_version(string path)
+    {
+        await gateway.Render("/sentre", version);
+        Assert.DoesNotContain(await gateway.Render(path, version), AsksForChanges);
+    }
+
+    [Fact]
+    public async Task asks_again_for_names_and_agenda_whenever_they_can_have_changed()
+    {
+        PublicVersion?[] others = [version with { Position = 8 }, version with { Activation = Guid.NewGuid() }, null];
+        foreach (var other in others)
+        {
+            await gateway.Render("/sentre", version);
+            Assert.Equal(2, (await gateway.Render("/sentre", other)).Count(AsksForChanges));
+        }
+
+        gateway.Clock.Now += TimeSpan.FromSeconds(1);
+        Assert.Equal(2, (await gateway.Render("/sentre", version)).Count(AsksForChanges));
+    }
+
+    [Fact]
+    public async Task gives_its_version_to_no_grain_that_writes()
+    {
+        await gateway.Render("/sentre/sagatun", version);
+
+        Assert.Contains(("IDoorQueries", true), gateway.Calls);
+        Assert.False(Assert.Single(gateway.Calls.Distinct(), it => it.Grain == "ICentreGrain").HasVersion);
+    }
+
+    [Fact]
+    public async Task shows_an_update_without_its_grain()
+    {
+        var update = await RunningGateway.Published(await gateway.KeyFor("sagatun", "editor"), "sagatun");
+        await gateway.Render("/sentre", version);
+        gateway.Calls.Clear();
+
+        var statements = await gateway.Render($"/nyheter/{update.Text("id")}", version);
+
+        Assert.Equal(2, statements.Length);
+        Assert.DoesNotContain(gateway.Calls, it => it.Grain == "IUpdateGrain");
+    }
+
+    private static bool AsksForChanges(string sql) => sql.Contains("FROM change ", StringComparison.Ordinal);
 }

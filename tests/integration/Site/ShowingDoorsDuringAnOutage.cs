@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api.Caching;
 using NetworkBackend.Api.Site.Outages;
+using NetworkBackend.Tests.Caching;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
 using Fault = NetworkBackend.Tests.Site.GatewayWithOutages.Fault;
@@ -115,6 +117,13 @@ public class ShowingDoorsDuringAnOutage
         });
         await warm;
         Assert.False(gateway.Services.GetRequiredService<OutageProbe>().IsOutage);
+    });
+
+    [Fact]
+    public Task also_covers_overload() => During(DatabaseKind.Sqlite, Fault.None, async gateway =>
+    {
+        await using FullQueue queue = new(gateway, OutputSize.Page);
+        Has(await Copied(gateway, "/sentre"), Open);
     });
 
     [Fact]

@@ -151,6 +151,11 @@ internal sealed class SyndicationEndpoints : IEndpoints
 
     private static async Task<IResult> GetUpdatePage(UpdateId id, WallFilter filter, IGrainFactory grains, SitePages pages, HttpContext http)
     {
+        if (await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null)
+        {
+            return pages.At(new SiteLinks("").Of(id, null));
+        }
+
         var update = await grains.Update(id).Get(Caller.Public, http.RequestAborted);
         if (!update.Succeeded)
         {
@@ -162,8 +167,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
             return new RedirectResult(FeedAddresses.Here.Of(twin, filter.Language));
         }
 
-        return await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null ? pages.At(new SiteLinks("").Of(id, null))
-            : update.Value.Content.Texts.IsEmpty ? noTextLeft : behind;
+        return update.Value.Content.Texts.IsEmpty ? noTextLeft : behind;
     }
 
     /// <summary>The general feeds, followed by those of topics, centres and networks.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Networks;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
@@ -30,6 +31,9 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>Returns a public update; null if there is none, or if it has not reached the feed of all updates yet.</summary>
     [Alias("entry")] Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation);
 
+    /// <summary>Like <see cref="Entry"/>, with what the update's own page needs besides.</summary>
+    [Alias("public-update")] Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
+
     /// <summary>Returns the entries of a whole feed below a place, newest first.</summary>
     [Alias("page")] Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
 
@@ -52,3 +56,12 @@ public interface ISyndicationQueries : IGrainWithStringKey
     /// <summary>Returns the display name of a feed.</summary>
     [Alias("name-of")] Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation);
 }
+
+/// <summary>A published update for everybody, from the read model.</summary>
+/// <param name="Entry">What feeds show of it.</param>
+/// <param name="Networks">The networks that it belongs to.</param>
+/// <param name="IsMaterial">True for a material, which can have recommendations.</param>
+/// <param name="IsAnnouncement">True if an activity or a joint text made it.</param>
+[GenerateSerializer, Immutable, Alias("public-update")]
+public sealed partial record PublicUpdate(
+    SyndicatedEntry Entry, ImmutableArray<NetworkId> Networks, bool IsMaterial, bool IsAnnouncement);

@@ -8,8 +8,35 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>Gives entries, tombstones and feeds the names that documents show.</summary>
-internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
+internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored) : ISingleton
 {
+    private const string Details = $"""
+        SELECT u.networks AS networks, u.material AS material, {AnnouncementLog.IsAnnouncement} AS announces,
+          (SELECT c.profile FROM centre_row c WHERE c.id = u.owner) AS profile
+        FROM update_row u WHERE u.id = @p0 AND u.audience = 'public'
+        """;
+
+    /// <summary>A published update for everybody. For most, it waits for the database only once.</summary>
+    public async Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation)
+    {
+        var reading = readModel.Query(new Statement(Details, [update.Value]), UpdateDetails.From, cancellation);
+        var rows = await stored.Of(FeedId.All, [update], withBodies: true, cancellation);
+        if (rows.IsEmpty)
+        {
+            rows = await stored.Of(FeedId.OwnedByMembers, [update], withBodies: true, cancellation);
+        }
+
+        if (await reading is not [var details] || rows is not [{ Entry.Texts.IsEmpty: false } row])
+        {
+            return null;
+        }
+
+        var names = row.Entry.Centres is [var owner] && details.CentreName is { } name
+            ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
+            : await Names(row.Entry.Centres, cancellation);
+        return new(Of(row, names), details.Networks, details.IsMaterial, details.IsAnnouncement);
+    }
+
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
     public async Task<ImmutableArray<SyndicatedEntry>> Of(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
     {
@@ -134,4 +161,14 @@ internal sealed class SyndicatedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>The part of a profile that centres and networks have in common.</summary>
     private sealed record ProfileName(string Name);
+
+    private sealed record UpdateDetails(
+        ImmutableArray<NetworkId> Networks, bool IsMaterial, bool IsAnnouncement, string? CentreName)
+    {
+        public static UpdateDetails From(IRow row) => new(
+            Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
+            IsMaterial: row.TextOrNull("material") is not null,
+            IsAnnouncement: row.Bool("announces"),
+            CentreName: row.TextOrNull("profile") is { } profile ? JournalJson.Read<ProfileName>(profile).Name : null);
+    }
 }

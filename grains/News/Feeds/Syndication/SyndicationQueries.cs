@@ -51,12 +51,11 @@ internal sealed class SyndicationQueries(
         return new(new(number, cleared), part.At, shown, gone, await Link(feed, number - 1, cancellation));
     }
 
-    public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation)
-    {
-        var rows = await stored.Of(FeedId.All, [update], withBodies: true, cancellation);
-        rows = rows.IsEmpty ? await stored.Of(FeedId.OwnedByMembers, [update], withBodies: true, cancellation) : rows;
-        return (await entries.Of(rows, cancellation)).FirstOrDefault();
-    }
+    public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation) =>
+        (await PublicUpdate(update, cancellation))?.Entry;
+
+    public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
+        entries.PublicUpdate(update, cancellation);
 
     public async Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
         await entries.Of(await stored.Below(feed, before, limit, withBodies: true, cancellation), cancellation);

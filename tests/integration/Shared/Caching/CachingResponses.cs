@@ -50,7 +50,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task answers_while_other_documents_wait_to_be_rendered()
     {
-        var limiter = gateway.Services.GetRequiredService<RenderLimiter>();
+        var limiter = gateway.Services.GetRequiredService<RenderLimiter>().For(OutputSize.Document, isSearch: false)!;
         await Warm("/feeds/all.atom");
         IDisposable?[] turns = [await limiter.Enter(new("one", 0, 0), default), await limiter.Enter(new("other", 0, 0), default)];
         var uncached = gateway.Public.Get("/feeds/all.atom", ("Host", "elsewhere.example"));
@@ -64,6 +64,20 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         Assert.All(turns, it => it!.Dispose());
         (await cached).IsStatus(200);
         (await uncached).IsStatus(200);
+    }
+
+    [Theory]
+    [InlineData("/feeds/all.json")]
+    [InlineData("/calendars/all.ics")]
+    [InlineData("/sitemap-sider.xml")]
+    [InlineData("/en/horingssvar/con-0123456789abcdef0123")]
+    public async Task refuses_large_documents_under_overload_and_still_renders_pages(string path)
+    {
+        var host = ("Host", $"{gateway.Name("host")}.example");
+        await using FullQueue queue = new(gateway, OutputSize.Document);
+
+        (await gateway.Public.Get(path, host)).IsStatus(503);
+        (await gateway.Public.Get("/nyheter", host)).IsStatus(200);
     }
 
     [Fact]

@@ -11,13 +11,14 @@ namespace NetworkBackend.Tests.Caching;
 public sealed class HoldingALease : IDisposable
 {
     private static readonly PublicVersion first = new(Guid.NewGuid(), Position: 7);
-    private static readonly CacheRequest request = new(new(false, "example.org", "/"), IsDocument: false, default, Slot: null);
+    private static readonly CacheRequest request = new(new(false, "example.org", "/"), OutputSize.List, default, Slot: null);
     private static readonly IResult old = PreparedResponse.Of([1], "text/html");
     private static readonly IResult fresh = PreparedResponse.Of([2], "text/html");
 
     private readonly StoppedClock clock = new();
     private readonly PlayedGrain grain = new();
     private readonly CancellationTokenSource stopping = new();
+    private readonly RenderLimiter limiter = new();
     private readonly CacheLease lease;
     private readonly ResponseCache cache;
     private readonly Task holding;
@@ -25,7 +26,7 @@ public sealed class HoldingALease : IDisposable
     public HoldingALease()
     {
         lease = new(grains: null!, new(), lifetime: null!, clock, NullLogger<CacheLease>.Instance);
-        cache = new(lease, limiter: null!, limits: null!, clock);
+        cache = new(lease, limiter, limits: null!, clock);
         holding = lease.Hold(grain, stopping.Token);
     }
 
@@ -98,6 +99,7 @@ public sealed class HoldingALease : IDisposable
         stopping.Cancel();
         stopping.Dispose();
         lease.Dispose();
+        limiter.Dispose();
     }
 
     private Task<IResult> Get(IResult rendered) => cache.Get(request, () => Task.FromResult(rendered), default);

@@ -36,6 +36,22 @@ public sealed class WaitingForATurn : IDisposable
     }
 
     [Fact]
+    public async Task is_refused_at_once_while_the_queue_is_full()
+    {
+        using FairLimiter limiter = new(atOnce: 1, mostClients: 2) { Longest = room.Longest };
+        var first = await limiter.Enter(one, default);
+        var second = limiter.Enter(other, default);
+
+        var refused = limiter.Enter(third, default);
+
+        Assert.True(refused.IsCompleted);
+        Assert.Null(await refused);
+        first!.Dispose();
+        (await second)!.Dispose();
+        Assert.NotNull(await limiter.Enter(third, default));
+    }
+
+    [Fact]
     public async Task comes_before_all_that_somebody_else_asks_for()
     {
         var first = await room.Enter(one, default);

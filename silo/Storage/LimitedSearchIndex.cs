@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using NetworkBackend.Search;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Search;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage;
+
+/// <summary>Gives searches half of the connections at most, so that slow ones stop no other read. Thread-safe.</summary>
+internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
+{
+    private readonly SearchIndex index = new(database);
+
+    /// <summary>Lazy, because the pool gets its size when the database is opened.</summary>
+    private readonly Lazy<SemaphoreSlim> connections = new(() => new(Math.Max(1, database.ReadConnections / 2)));
+
+    public Task<ImmutableArray<T>> Find<T>(
+        Clause match, SearchRange range, int limit, Func<IRow, T> view, CancellationToken cancellation) =>
+        InTurn(() => index.Find(match, range, limit, view, cancellation), cancellation);
+
+    public Task<ImmutableArray<string>> Among(
+        Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
+        InTurn(() => index.Among(match, kind, ids, cancellation), cancellation);
+
+    private async Task<T> InTurn<T>(Func<Task<T>> search, CancellationToken cancellation)
+    {
+        await connections.Value.WaitAsync(cancellation);
+        try
+        {
+            return await search();
+        }
+        finally
+        {
+            connections.Value.Release();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api.Caching;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Caching;
+
+/// <summary>Takes all slots for responses of one size, and all places in their queue.</summary>
+internal sealed class FullQueue : IAsyncDisposable
+{
+    private readonly Task<IDisposable?>[] turns;
+
+    public FullQueue(RunningGateway gateway, OutputSize size)
+    {
+        var slots = gateway.Services.GetRequiredService<RenderLimiter>().For(size, isSearch: false)!;
+        turns = [.. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.Enter(new($"{it}", 0, 0), default))];
+    }
+
+    public async ValueTask DisposeAsync() => await Task.WhenAll(turns.Select(async it => (await it)?.Dispose()));
+}
