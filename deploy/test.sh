@@ -13,9 +13,10 @@ usage() {
   cat <<'TEXT'
 bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
 
-  no option  the linter, unit and integration tests, storage on SQLite and PostgreSQL, and a few system tests; for every change
-  --rest     the other short tests: the remaining cases on PostgreSQL, browsers, other programs, the clients, older releases,
-             benchmarks, and the audit of dependencies
+  no option  the linter, the unit tests, the API, site and desk over HTTP, storage on SQLite and PostgreSQL, and
+             recovery from kill -9; for every change
+  --rest     the other short tests: sweeps, scenarios with servers of their own, the remaining cases on PostgreSQL,
+             browsers, other programs, the clients, earlier releases, benchmarks, and the audit of dependencies
   --long     every scenario with new random seeds, and the integration tests on three other days
   --soak     the same with about six times as many repetitions
   --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
@@ -49,22 +50,26 @@ make_temporary_folder() {
   chmod 755 "$temporary" # PostgreSQL runs as another user
 }
 
-# These two filters divide the short integration tests. Cases on PostgreSQL are in --rest, unless they test storage or its queries.
-integration_of_usual='Size!=long&(DisplayName!~kind: Postgres|FullyQualifiedName~.Tests.Storage.|FullyQualifiedName~.WhatListsRead.)'
-integration_of_rest='Size!=long&DisplayName~kind: Postgres&FullyQualifiedName!~.Tests.Storage.&FullyQualifiedName!~.WhatListsRead.'
+# Prints the filter that plain "dotnet test" has for a project: usual_filter PROJECT
+usual_filter() {
+  sed -n "s/.*== '$1'\">\(.*\)<.*/\1/p" "$root/tests/Directory.Build.targets" | sed 's/&amp;/\&/g'
+}
+
+# The short tests that those filters leave out.
+system_of_rest='Size!=long&Size!=smoke'
+integration_of_rest='Size!=long&(Size=rest|(DisplayName~kind: Postgres&FullyQualifiedName!~.Tests.Storage.))'
 
 run_usual() {
   begin_installing postgresql
   build_all
   finish_installing
 
-  # Integration tests often wait, so three run on each core. The other projects use the time that is left.
-  local threads=$((($(nproc) + 1) / 2))
-  start_tests unit unit 'Size!=long' "xUnit.MaxParallelThreads=$threads"
-  start_tests system system 'Size=smoke&Size!=long' "xUnit.MaxParallelThreads=$threads"
-  start_tests integration integration "$integration_of_usual" "xUnit.MaxParallelThreads=$(($(nproc) * 3))"
+  # Listing the rows of theories beforehand takes long, and only the filter of the integration tests needs it.
+  start_tests unit unit "$(usual_filter unit)" "xUnit.MaxParallelThreads=$(nproc)" xUnit.PreEnumerateTheories=false
+  start_tests system system "$(usual_filter system)" xUnit.PreEnumerateTheories=false
+  start_tests integration integration "$(usual_filter integration)"
   finish_tests
-  skip "the other system tests and the other cases on PostgreSQL, which --rest runs, and the long tests, which --long runs"
+  echo "== --rest runs the other short tests, and --long the long ones"
 }
 
 run_rest() {
@@ -72,13 +77,13 @@ run_rest() {
   build_all
   compile_to_machine_code
   finish_installing
-  start_tests system system 'Size!=smoke&Size!=long'
+  start_tests system system "$system_of_rest"
   audit warn
   finish_tests
-  if has postgresql && [ "${NETWORK_TEST_DATABASE:-}" != sqlite ]; then
-    start_tests 'integration on PostgreSQL' integration "$integration_of_rest"
-    finish_tests
-  fi
+
+  # These often wait, so three run on each core.
+  start_tests 'other integration' integration "$integration_of_rest" "xUnit.MaxParallelThreads=$(($(nproc) * 3))"
+  finish_tests
   if [ "${CI:-}" = true ] && [ -n "$missing" ]; then fail "CI needs all programs, but lacks:$missing"; fi
 }
 

@@ -19,6 +19,8 @@ start_tests() {
   [ -n "$only" ] || options+=(--blame-hang --blame-hang-timeout "$hangs_after" --blame-hang-dump-type none)
   (
     began=$SECONDS
+    # Most methods of a test run are called too seldom to repay being compiled a second time.
+    export DOTNET_TC_CallCountThreshold=0x400
     TEST_PROGRESS_FILE="$results/progress" TMPDIR=$temporary \
       dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
       --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' -- "$@" >"$results/log" 2>&1

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Cluster;
 
 /// <summary>A silo whose clock is an hour ahead of the database's and of all others'.</summary>
+[Trait("Size", "rest")]
 public class JudgingByOneClock
 {
     private static readonly TimeSpan hour = TimeSpan.FromHours(1);

@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Demo;
 
+[Trait("Size", "rest")]
 public sealed class MakingTheDemoLink
 {
     private static readonly CancellationToken none = CancellationToken.None;

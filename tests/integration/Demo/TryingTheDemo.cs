@@ -17,6 +17,7 @@ using NetworkBackend.Web.Desk.Demo;
 namespace NetworkBackend.Tests.Demo;
 
 /// <summary>The first five minutes of somebody who has started the server.</summary>
+[Trait("Size", "rest")]
 public sealed class TryingTheDemo : IAsyncLifetime
 {
     private static readonly string[] examples = ["eksempel-mjosa", "eksempel-midt", "eksempel-lagen", "eksempel-fjell"];

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Somebody corrects a published item that names a person, and chooses what becomes of the old text.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ErasingWhatWasCorrected(RunningGateway gateway)
 {
     private const string Named = "Kari Navngitt har blitt rusfri.";

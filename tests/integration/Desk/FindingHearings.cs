@@ -36,6 +36,7 @@ public sealed class AnnouncedHearings : RunningGateway
     }
 }
 
+[Trait("Size", "rest")]
 public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<AnnouncedHearings>
 {
     [Fact]

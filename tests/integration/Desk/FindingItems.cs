@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Somebody looks for an item of their centre under <em>Saker</em>.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class FindingItems(RunningGateway gateway)
 {
     [Theory]

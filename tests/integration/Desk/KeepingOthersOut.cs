@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Every kind of visitor asks for every page and sends every form.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class KeepingOthersOut(RunningGateway gateway)
 {
     [Theory]

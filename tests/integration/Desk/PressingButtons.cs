@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A button does all that it says or nothing, no button saves, and an unknown one does nothing.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class PressingButtons(RunningGateway gateway)
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Somebody opens texts at the desk, corrects their titles, and saves them.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SavingATextAsItIs(RunningGateway gateway)
 {
     private static readonly string[] languages = ["nb", "nn", "se", "en", "nb-x-lettlest"];

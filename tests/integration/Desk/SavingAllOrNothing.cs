@@ -11,6 +11,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A form that reaches several grains shows nothing of itself before its one command has succeeded.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SavingAllOrNothing(RunningGateway gateway)
 {
     private static readonly (string, string) anyVersion = ("If-Match", "*");

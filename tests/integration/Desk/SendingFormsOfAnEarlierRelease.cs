@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Pages that were open during the upgrade, and scripts, send the forms of release 0.4.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
 {
     private const string SaveDraft = "Lagre uten å publisere", Film = "https://example.org/film";

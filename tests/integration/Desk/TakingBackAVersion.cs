@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>People read what stood before in a text that several of them write, and take it back.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class TakingBackAVersion(RunningGateway gateway)
 {
     [Fact]

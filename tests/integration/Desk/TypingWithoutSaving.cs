@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>What people type is there again, until they save it or throw it away.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class TypingWithoutSaving(RunningGateway gateway)
 {
     private static readonly string[] pagesOfANewCentre =

@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class WritingJointTexts(RunningGateway gateway)
 {
     private static readonly (string, string) anyVersion = ("If-Match", "*");

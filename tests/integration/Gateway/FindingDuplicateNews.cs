@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>The same news from a source and from the centre itself is one piece of news.</summary>
+[Trait("Size", "rest")]
 public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]

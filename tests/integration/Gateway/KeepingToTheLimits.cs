@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>The server takes a query parameter at the limits that the description gives, and refuses it beyond them.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class KeepingToTheLimits(RunningGateway gateway)
 {
     [Fact]

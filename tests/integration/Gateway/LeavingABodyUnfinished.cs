@@ -10,6 +10,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>A phone that loses its network in the middle of a request is no error of the server, and must not wake an operator.</summary>
+[Trait("Size", "rest")]
 public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway) : IClassFixture<LeavingABodyUnfinished.Watched>
 {
     public static TheoryData<string, string> Requests =>

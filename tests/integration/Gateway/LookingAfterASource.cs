@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>A source is polled, stopped, moved and removed, and says how it is.</summary>
+[Trait("Size", "rest")]
 public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]

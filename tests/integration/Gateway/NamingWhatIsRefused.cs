@@ -16,6 +16,7 @@ namespace NetworkBackend.Tests.Gateway;
 /// code can come to; each answer that a test gets is held against it.
 /// </summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class NamingWhatIsRefused(RunningGateway gateway)
 {
     /// <summary>What only the database sees, where the journal writes what was decided.</summary>

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>Feeds with more history than one document has.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class ReadingFeedArchives(RunningGateway gateway)
 {
     private const string Id = "tag:recoveryknutepunkt.no,2018:updates/";

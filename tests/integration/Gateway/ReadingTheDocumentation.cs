@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>Every page that one comes to from the root, as somebody's browser has it who has no other network.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public partial class ReadingTheDocumentation(RunningGateway gateway)
 {
     /// <summary>The pages do not change, and the tests of a class run one after the other.</summary>

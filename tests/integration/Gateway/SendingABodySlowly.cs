@@ -15,6 +15,7 @@ public class HastyGateway : RunningGateway
     internal override GatewayOptions Options => new() { BodyMegabytes = 4, BodySeconds = 3, Connections = 300 };
 }
 
+[Trait("Size", "rest")]
 public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGateway>
 {
     private const int Announced = 100_000;

@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>Items of a source become updates of the centre, and follow their source.</summary>
+[Trait("Size", "rest")]
 public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Pictures;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>Pictures of imported news are copied, and shown from here.</summary>
+[Trait("Size", "rest")]
 public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]

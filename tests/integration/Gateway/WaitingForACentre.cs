@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>A centre's staff sees in one list what waits for an answer, until it is given.</summary>
+[Trait("Size", "rest")]
 public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]

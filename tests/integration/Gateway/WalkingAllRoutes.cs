@@ -9,6 +9,7 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Tests.Gateway;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class WalkingAllRoutes(RunningGateway gateway)
 {
     private IEnumerable<(string Method, string Path, Operation? Operation)> Routes =>

@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Loading;
 
+[Trait("Size", "rest")]
 public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     private static readonly Size small = new(12, 25, 40);

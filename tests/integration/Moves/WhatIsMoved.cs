@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Moves;
 
+[Trait("Size", "rest")]
 public class WhatIsMoved
 {
     [PostgresFact]

@@ -8,6 +8,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>A learning network closes by itself with its last day in Europe/Oslo, and is read-only from then on.</summary>
+[Trait("Size", "rest")]
 public sealed class ClosingANetwork
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -13,6 +13,7 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>
 /// What was erased is in no file any more: neither in free pages nor in the write-ahead log. Of SQLite; docs/privacy/erasure.md says what PostgreSQL keeps.
 /// </summary>
+[Trait("Size", "rest")]
 public sealed class ErasingBytes
 {
     private const int People = 300;

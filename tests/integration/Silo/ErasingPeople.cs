@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Silo;
 
+[Trait("Size", "rest")]
 public sealed class ErasingPeople
 {
     private static readonly PersonId person = new("per-aaaaaaaaaaaa");

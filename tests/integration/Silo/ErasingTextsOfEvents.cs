@@ -13,6 +13,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>Titles, summaries, programmes and profiles: corrected ones can be erased, and the event log stays valid.</summary>
+[Trait("Size", "rest")]
 public sealed class ErasingTextsOfEvents
 {
     private const string Name = "Tordenskiold";

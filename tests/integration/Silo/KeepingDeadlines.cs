@@ -9,6 +9,7 @@ using static NetworkBackend.Tests.Consultations.InASilo;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>What a plan has for a time at which nothing runs is done at the next start.</summary>
+[Trait("Size", "rest")]
 public sealed class KeepingDeadlines
 {
     private static readonly DateTimeOffset noon = new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero);

@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>
 /// Everybody asks at once, for themselves and for others, at random but from a seed. What then stands in the journal has both sides' consent.
 /// </summary>
+[Trait("Size", "rest")]
 public sealed class MembersAtOnce
 {
     private const int Seed = 20180601;

@@ -6,6 +6,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
+[Trait("Size", "rest")]
 public sealed class PublishingOnTime
 {
     private static readonly OrganisationId kbt = new("kbt");

@@ -10,6 +10,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Silo;
 
+[Trait("Size", "rest")]
 public sealed class RedactingTexts
 {
     private const string Name = "Tordenskiold";

@@ -9,6 +9,7 @@ using Orleans.Reminders;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>What keeps other tests from failing by chance, and explains a failure.</summary>
+[Trait("Size", "rest")]
 public partial class StartingATestSilo
 {
     [PostgresFact]

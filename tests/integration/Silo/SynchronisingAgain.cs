@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>A list that was cut off in the middle, by a crash or otherwise, is sent again.</summary>
+[Trait("Size", "rest")]
 public sealed class SynchronisingAgain
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -15,6 +15,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>Snapshots and the read model can be lost: the journal is the truth.</summary>
+[Trait("Size", "rest")]
 public sealed class WhatIsDerived
 {
     private const int Seed = 20230829;

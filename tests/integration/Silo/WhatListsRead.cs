@@ -34,6 +34,7 @@ using NetworkBackend.Webhooks;
 namespace NetworkBackend.Tests.Silo;
 
 /// <summary>No list reads more than it shows: each goes along an index, whatever it is asked for and however much there is.</summary>
+[Trait("Size", "rest")]
 public sealed class WhatListsRead
 {
     private const int Limit = 20;

@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Pictures;
 namespace NetworkBackend.Tests.Site;
 
 [Collection("site")]
+[Trait("Size", "rest")]
 public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
 {
     private static readonly (string, string) browser = ("Accept", "text/html");

@@ -12,6 +12,7 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Tests.Site;
 
 /// <summary>Somebody who reads no Norwegian, in the demo network.</summary>
+[Trait("Size", "rest")]
 public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : IClassFixture<ReadingInEnglish.DemoGateway>, IDisposable
 {
     private readonly Visitor reader = new(gateway.Public.Http.BaseAddress!);

@@ -11,6 +11,7 @@ using Fault = NetworkBackend.Tests.Site.GatewayWithOutages.Fault;
 namespace NetworkBackend.Tests.Site;
 
 /// <summary>The clock stands at 9 on a Tuesday, until a test moves it. The centre in Hamar is open from 8 to 15.30.</summary>
+[Trait("Size", "rest")]
 public class ShowingDoorsDuringAnOutage
 {
     private const string News = "Vi maler huset";

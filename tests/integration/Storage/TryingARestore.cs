@@ -5,6 +5,7 @@ using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
 
+[Trait("Size", "rest")]
 public sealed class TryingARestore : IAsyncLifetime
 {
     private const string Objects = "SELECT (SELECT count(*) FROM pg_class) + (SELECT count(*) FROM pg_proc) AS number";

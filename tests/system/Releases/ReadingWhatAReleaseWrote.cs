@@ -10,25 +10,29 @@ public class ReadingWhatAReleaseWrote
 {
     public static TheoryData<string> Versions => Release.Versions;
 
-    public static TheoryData<string> Newest => [Release.All[^1].Version];
+    public static TheoryData<string, string> Variants => OtherData(Release.All);
 
-    public static TheoryData<string> Older => [.. Release.All[..^1].Select(it => it.Version)];
+    [Theory, MemberData(nameof(Versions))]
+    public async Task verifies_it_and_answers_as_it_was_answered(string version)
+    {
+        await using var data = GoldenData.Of(new(version));
+        Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
 
-    public static TheoryData<string, string> OthersOfNewest => OtherData(Release.All[^1..]);
+        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+        await AnswersAsThen(version, data, data.Home);
+        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+    }
 
-    public static TheoryData<string, string> OthersOfOlder => OtherData(Release.All[..^1]);
+    [PostgresTheory, MemberData(nameof(Variants))]
+    public async Task opens_its_other_data_whole(string version, string variant)
+    {
+        Release release = new(version);
+        await using var data = await GoldenData.Of(release, variant);
 
-    [Theory, MemberData(nameof(Newest)), Trait("Size", "smoke")]
-    public Task verifies_the_newest_and_answers_as_it_was_answered(string version) => VerifiesAndAnswers(version);
-
-    [Theory, MemberData(nameof(Older))]
-    public Task verifies_an_older_one_and_answers_as_it_was_answered(string version) => VerifiesAndAnswers(version);
-
-    [PostgresTheory, MemberData(nameof(OthersOfNewest)), Trait("Size", "smoke")]
-    public Task opens_the_other_data_of_the_newest_whole(string version, string variant) => OpensWhole(version, variant);
-
-    [PostgresTheory, MemberData(nameof(OthersOfOlder))]
-    public Task opens_the_other_data_of_an_older_one_whole(string version, string variant) => OpensWhole(version, variant);
+        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
+        await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
+        Same(await GoldenAnswers.Compare(release, server, data.OperatorKey, variant));
+    }
 
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
     public async Task answers_the_same_without_snapshots(string version)
@@ -79,26 +83,6 @@ public class ReadingWhatAReleaseWrote
         }
 
         return others;
-    }
-
-    private static async Task VerifiesAndAnswers(string version)
-    {
-        await using var data = GoldenData.Of(new(version));
-        Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
-
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
-        await AnswersAsThen(version, data, data.Home);
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
-    }
-
-    private static async Task OpensWhole(string version, string variant)
-    {
-        Release release = new(version);
-        await using var data = await GoldenData.Of(release, variant);
-
-        Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
-        await using var server = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant));
-        Same(await GoldenAnswers.Compare(release, server, data.OperatorKey, variant));
     }
 
     private static void Same(string differences) => Assert.True(differences.Length == 0, differences);

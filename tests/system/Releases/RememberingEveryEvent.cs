@@ -7,7 +7,7 @@ using NetworkBackend.Tests.Architecture;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>Events stay for ever: each release's are read, and each that can be recorded is in some release's journal when the next one comes out.</summary>
-[Collection("releases"), Trait("Size", "smoke")]
+[Collection("releases")]
 public class RememberingEveryEvent
 {
     public static TheoryData<string> Versions => Release.Versions;

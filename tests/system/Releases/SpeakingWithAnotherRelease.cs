@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace NetworkBackend.Tests.Releases;
 
 /// <summary>Processes of two releases in one cluster: what one sends, the other reads.</summary>
-[Collection("releases"), Trait("Size", "smoke")]
+[Collection("releases")]
 public class SpeakingWithAnotherRelease
 {
     [Fact]

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Start;
 
 public class StartingAndStopping
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases)), Trait("Size", "smoke")]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task says_where_it_answers_on_what_and_where_the_first_key_is(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
@@ -31,7 +31,7 @@ public class StartingAndStopping
         Assert.DoesNotContain(server.OperatorKey, server.Output + server.Errors, StringComparison.Ordinal);
     }
 
-    [Fact, Trait("Size", "smoke")]
+    [Fact]
     public async Task loads_the_demo_network_once()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);

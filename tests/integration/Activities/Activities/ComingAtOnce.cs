@@ -14,6 +14,7 @@ namespace NetworkBackend.Tests.Activities;
 /// Sixty-four register, withdraw, accept and go over to the other mode at the same time, while the seats change. The journal says afterwards, to a model that
 /// knows lists alone, in which order that happened; and that order is one in which everybody could have done it.
 /// </summary>
+[Trait("Size", "rest")]
 public class ComingAtOnce
 {
     private const int Callers = 64;

@@ -7,6 +7,7 @@ using static NetworkBackend.Tests.Activities.Example;
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>Whoever registers is looked for first, and that must not take the longer the more came before.</summary>
+[Trait("Size", "rest")]
 public class FindingWhoRegistered
 {
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");

@@ -15,6 +15,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>Through the whole silo, on both databases: one update, in the feeds of those who arrange it, and in no other centre's.</summary>
+[Trait("Size", "rest")]
 public class InFeeds
 {
     private static readonly CancellationToken none = CancellationToken.None;

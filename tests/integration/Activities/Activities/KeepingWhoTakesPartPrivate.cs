@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>Being at a recovery event hints at somebody's health.</summary>
+[Trait("Size", "rest")]
 public class KeepingWhoTakesPartPrivate
 {
     private static readonly CancellationToken none = CancellationToken.None;

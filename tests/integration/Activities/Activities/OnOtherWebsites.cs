@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Activities;
 
 /// <summary>The feed of what is on next, which WordPress and others show as a list.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class OnOtherWebsites(RunningGateway gateway)
 {
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);

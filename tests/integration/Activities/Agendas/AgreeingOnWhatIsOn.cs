@@ -10,6 +10,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>Every output says what the agenda says, for random centres, hours, offerings and activities.</summary>
+[Trait("Size", "rest")]
 public class AgreeingOnWhatIsOn
 {
     /// <summary>Mondays before Christmas, before Easter and the clocks going forward, and before the clocks go back.</summary>

@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Agendas;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class LendingAHouse(RunningGateway gateway)
 {
     private const string Title = "Kveldskafé";

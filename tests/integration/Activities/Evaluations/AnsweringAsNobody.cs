@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Evaluations;
 
 /// <summary>Answers to an evaluation through the silo: each once, with a seat or a code, and never with a way back to who gave it.</summary>
+[Trait("Size", "rest")]
 public class AnsweringAsNobody
 {
     private static readonly CancellationToken none = CancellationToken.None;

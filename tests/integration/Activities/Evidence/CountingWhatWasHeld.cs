@@ -7,6 +7,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Evidence;
 
+[Trait("Size", "rest")]
 public class CountingWhatWasHeld
 {
     private static readonly CancellationToken none = CancellationToken.None;

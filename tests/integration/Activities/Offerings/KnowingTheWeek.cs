@@ -10,6 +10,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Offerings;
 
 /// <summary>A group on Mondays and Thursdays from March to May 2027, closed on public holidays.</summary>
+[Trait("Size", "rest")]
 public class KnowingTheWeek
 {
     private static readonly CancellationToken none = CancellationToken.None;

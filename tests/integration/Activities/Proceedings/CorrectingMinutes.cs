@@ -13,6 +13,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Proceedings;
 
 /// <summary>Minutes and notes name a participant. Somebody corrects them, and then the report is published.</summary>
+[Trait("Size", "rest")]
 public class CorrectingMinutes
 {
     private static readonly CancellationToken none = CancellationToken.None;

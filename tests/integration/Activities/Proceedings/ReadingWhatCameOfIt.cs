@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Proceedings;
 
 /// <summary>Group work and minutes, from before the activity until it is reported, through the silo.</summary>
+[Trait("Size", "rest")]
 public class ReadingWhatCameOfIt
 {
     private static readonly CancellationToken none = CancellationToken.None;

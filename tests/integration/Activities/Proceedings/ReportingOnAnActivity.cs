@@ -16,6 +16,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Proceedings;
 
 /// <summary>All that came of a conference that was planned for Gardermoen and held digitally, as one document.</summary>
+[Trait("Size", "rest")]
 public class ReportingOnAnActivity
 {
     private static readonly CancellationToken none = CancellationToken.None;

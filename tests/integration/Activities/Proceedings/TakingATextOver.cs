@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Proceedings;
 
 /// <summary>What a table wrote becomes a section of a joint response, and minutes an update, and everybody can see where it comes from.</summary>
+[Trait("Size", "rest")]
 public class TakingATextOver
 {
     private static readonly CancellationToken none = CancellationToken.None;

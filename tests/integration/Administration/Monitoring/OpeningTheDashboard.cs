@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Monitoring;
 
+[Trait("Size", "rest")]
 public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IClassFixture<OpeningTheDashboard.WithDashboard>
 {
     private const string Folder = "/drift/orleans";

@@ -16,6 +16,7 @@ using Orleans.Metadata;
 
 namespace NetworkBackend.Tests.Monitoring;
 
+[Trait("Size", "rest")]
 public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixture<ReadingTheStatus.WithOutages>
 {
     [Fact]

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Requests;
 
 /// <summary>Somebody asks a centre "What do you have about me?", and its leader answers at the desk.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class AskingWhatIsStored(RunningGateway gateway)
 {
     [Fact]

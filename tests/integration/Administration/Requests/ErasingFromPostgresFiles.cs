@@ -9,6 +9,7 @@ using static NetworkBackend.Tests.Requests.ErasedStory;
 namespace NetworkBackend.Tests.Requests;
 
 /// <summary>What was erased is in no file of the database any more. The write-ahead log keeps it for its own time, as docs/privacy/erasure.md says.</summary>
+[Trait("Size", "rest")]
 public class ErasingFromPostgresFiles
 {
     private static readonly DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));

@@ -16,6 +16,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Requests;
 
 /// <summary>Titles, profiles, minutes, responses and labels of keys, each with a name that was corrected and then erased.</summary>
+[Trait("Size", "rest")]
 public class RestoringErasedTexts
 {
     private const string Name = "Huitfeldt";

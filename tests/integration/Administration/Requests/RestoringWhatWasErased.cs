@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Requests;
 
+[Trait("Size", "rest")]
 public class RestoringWhatWasErased
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

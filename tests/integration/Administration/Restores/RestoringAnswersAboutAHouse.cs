@@ -3,6 +3,7 @@ using Visitor = NetworkBackend.Tests.Desk.Visitor;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class RestoringAnswersAboutAHouse
 {
     [Theory, OnDatabases]

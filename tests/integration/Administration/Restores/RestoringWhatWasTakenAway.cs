@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Webhooks;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class RestoringWhatWasTakenAway
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -2,6 +2,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class ReturningFromDowntime
 {
     [Theory, OnDatabases]

@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Restores;
 
+[Trait("Size", "rest")]
 public class RunningWithAWrongClock
 {
     private static readonly TimeSpan year = TimeSpan.FromDays(365);

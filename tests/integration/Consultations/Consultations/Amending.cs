@@ -7,6 +7,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Amendments and comments through the whole silo, on both databases.</summary>
+[Trait("Size", "rest")]
 public class Amending
 {
     private const string Text = "Vi støtter forslaget. Vi ber om mer tid. Vi takker.\n";

@@ -8,6 +8,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Through the whole silo, on both databases.</summary>
+[Trait("Size", "rest")]
 public class AtOnce
 {
     private const int Writers = 6;

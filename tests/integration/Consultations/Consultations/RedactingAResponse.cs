@@ -13,6 +13,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Through the whole silo, on both databases: what was erased is nowhere, and everything else still works.</summary>
+[Trait("Size", "rest")]
 public class RedactingAResponse
 {
     private const string Name = "Tordenskiold";

@@ -13,6 +13,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Consultations;
 
 /// <summary>Through the whole silo, on both databases.</summary>
+[Trait("Size", "rest")]
 public class SendingIt
 {
     private static readonly ConsultationId id = new("con-bbbbbbbbbbbb");

@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Sources;
 namespace NetworkBackend.Tests.Push;
 
 /// <summary>A source that has a hub, which asks and tells us through the Gateway.</summary>
+[Trait("Size", "rest")]
 public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(gateway)
 {
     private static readonly DateTimeOffset now = TestClock.Now;

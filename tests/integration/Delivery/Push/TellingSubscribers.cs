@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Push;
 
 /// <summary>The hub, through the API: a subscriber of its own for each test, on this machine.</summary>
 [Collection("receivers")]
+[Trait("Size", "rest")]
 public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
 {
     private Subscriber _subscriber = null!;

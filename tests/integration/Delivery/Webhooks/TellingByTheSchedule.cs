@@ -12,6 +12,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Webhooks;
 
 /// <summary>By a set clock, through the whole silo, on both databases.</summary>
+[Trait("Size", "rest")]
 public class TellingByTheSchedule
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 /// a correction that the release notes name.
 /// </summary>
 [Collection("walking")]
+[Trait("Size", "rest")]
 public sealed class ChangingEachReleasedField(RunningGateway gateway)
 {
     private const string Stored = "stored";

@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Gateway.Walking;
 namespace NetworkBackend.Tests.Gateway.Conventions;
 
 [Collection("walking")]
+[Trait("Size", "rest")]
 public class SendingBackWhatWasRead(RunningGateway gateway)
 {
     /// <summary>The story carries out every operation, so a new resource is tested too.</summary>

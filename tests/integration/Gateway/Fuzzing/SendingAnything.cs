@@ -13,6 +13,7 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// Whatever comes, the answer comes soon, is a problem when it says no, is no failure, and tells nothing of what is behind it; and others are answered
 /// meanwhile.
 /// </summary>
+[Trait("Size", "rest")]
 public class SendingAnything
 {
     private const int Senders = 8;

@@ -8,6 +8,7 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Gateway.Walking;
 
 [Collection("walking")]
+[Trait("Size", "rest")]
 public class ThePermissionsDocument(RunningGateway gateway)
 {
     private const string Beginning = """

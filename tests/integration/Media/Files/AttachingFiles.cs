@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Files;
 
 /// <summary>Staff share a report at the desk.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class AttachingFiles(RunningGateway gateway)
 {
     /// <summary>Words that stand only in a file.</summary>

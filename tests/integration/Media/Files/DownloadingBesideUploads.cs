@@ -8,6 +8,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 
 namespace NetworkBackend.Tests.Files;
 
+[Trait("Size", "rest")]
 public class DownloadingBesideUploads
 {
     private static readonly CancellationToken none = CancellationToken.None;

@@ -13,6 +13,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Files;
 
 /// <summary>Files are where the rest of an installation is: in its backups, its migration and its erasures, on either database.</summary>
+[Trait("Size", "rest")]
 public class KeepingFiles
 {
     private const string Secret = "Forglemmegei";

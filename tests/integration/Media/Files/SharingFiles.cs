@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Files;
 
 /// <summary>A centre shares a report through the API.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class SharingFiles(RunningGateway gateway)
 {
     private const string Pdf = "application/pdf";

@@ -7,6 +7,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Feeds;
 
 /// <summary>News of every day, and between it what came out elsewhere long before, at random but from a seed.</summary>
+[Trait("Size", "rest")]
 public class BringingInWhatIsOld
 {
     private const int Days = 60;

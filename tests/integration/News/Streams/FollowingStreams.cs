@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Streams;
 
 [Collection("receivers")]
+[Trait("Size", "rest")]
 public sealed class FollowingStreams(RunningGateway gateway)
 {
     private HttpClient Http => gateway.Public.Http;

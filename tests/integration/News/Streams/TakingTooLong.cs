@@ -7,6 +7,7 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Streams;
 
+[Trait("Size", "rest")]
 public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<ImpatientGateway>
 {
     private StreamLimiter Readers => gateway.Services.GetRequiredService<StreamLimiter>();

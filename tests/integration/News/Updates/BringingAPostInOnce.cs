@@ -12,6 +12,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Updates;
 
 /// <summary>One website comes in by a source (S), a WordPress export (W) and a mirror (M).</summary>
+[Trait("Size", "rest")]
 public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSources(gateway)
 {
     private static readonly (string, string) anyVersion = ("If-Match", "*");

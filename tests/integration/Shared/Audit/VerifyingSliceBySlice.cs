@@ -9,6 +9,7 @@ using static NetworkBackend.Tests.Storage.OpenStorage;
 namespace NetworkBackend.Tests.Audit;
 
 /// <summary>With no time at all, each slice is as small as can be.</summary>
+[Trait("Size", "rest")]
 public class VerifyingSliceBySlice
 {
     private const int Long = 2500;

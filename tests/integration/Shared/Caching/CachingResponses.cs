@@ -13,6 +13,7 @@ public sealed class TimelessGateway : RunningGateway
     protected override void Add(IServiceCollection services) => new SetClock(TestClock.OrdinaryDay).Set(services);
 }
 
+[Trait("Size", "rest")]
 public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessGateway>
 {
     private readonly ChangingCentre centre = new(gateway);

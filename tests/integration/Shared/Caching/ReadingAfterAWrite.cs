@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Caching;
 
 /// <summary>Each output is compared with the same one under a new host name, which no cache can have.</summary>
+[Trait("Size", "rest")]
 public class ReadingAfterAWrite
 {
     private const string Host = "h0000.example";

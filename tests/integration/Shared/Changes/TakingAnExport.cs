@@ -6,6 +6,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Changes;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class TakingAnExport(RunningGateway gateway)
 {
     [Fact]

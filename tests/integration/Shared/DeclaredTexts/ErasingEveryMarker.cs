@@ -13,6 +13,7 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.DeclaredTexts;
 
 /// <summary>A new text fails here until it is erased with what docs/privacy/requests.md says, or "What stays" lists it.</summary>
+[Trait("Size", "rest")]
 public class ErasingEveryMarker
 {
     /// <summary>The words of "What stays" in docs/privacy/erasure.md, and the declared texts that they stand for.</summary>

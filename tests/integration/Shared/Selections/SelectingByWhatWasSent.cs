@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Webhooks;
 namespace NetworkBackend.Tests.Selections;
 
 [Collection("walking")]
+[Trait("Size", "rest")]
 public sealed class SelectingByWhatWasSent(RunningGateway gateway)
 {
     [Fact]

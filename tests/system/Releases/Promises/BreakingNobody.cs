@@ -28,7 +28,7 @@ public class BreakingNobody
         "200 is not text/calendar; charset=utf-8; method=PUBLISH any more",
     ];
 
-    [Fact, Trait("Size", "smoke")]
+    [Fact]
     public async Task is_what_the_api_does()
     {
         var releases = Release.All.Where(it => it.IsOut && it.Version != "0.1.0").ToArray();

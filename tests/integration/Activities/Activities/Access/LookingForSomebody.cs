@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Activities.Access;
 /// Two worlds that differ only in who one participant is. Outsiders look for Kari in both: somebody at the sign-up form, a partner, and a key that only writes.
 /// </summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public partial class LookingForSomebody(RunningGateway gateway)
 {
     private const string KarisNumber = "912 34 567";

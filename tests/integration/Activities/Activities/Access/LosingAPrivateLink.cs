@@ -9,6 +9,7 @@ namespace NetworkBackend.Tests.Activities.Access;
 
 /// <summary>Whoever once had a private link can lose it, and only the participant's own link shows what is stored.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class LosingAPrivateLink(RunningGateway gateway)
 {
     private const string Note = "Går på metadon";

@@ -19,6 +19,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// After each random step, the agenda, the calendar, the announcement, the list, and each participant's page and e-mail
 /// or task say what is true.
 /// </summary>
+[Trait("Size", "rest")]
 public class TellingTheTruthForAYear
 {
     [Theory, OnDatabases]
