@@ -32,6 +32,23 @@ internal static class OccurrenceWords
             _ => words.Of(occurrence.Way),
         };
 
+        /// <summary>
+        /// What to know before opening an activity's page: the state of its next day, or else the later days in doubt.
+        /// Null if all are on.
+        /// </summary>
+        public string? WarningOf(IEnumerable<Occurrence> days, DateTimeOffset now)
+        {
+            var remaining = days.Where(it => it.MattersAt(now)).ToArray();
+            if (remaining is [{ State: not OccurrenceState.On } next, ..])
+            {
+                return words.Say(next);
+            }
+
+            var inDoubt = remaining.Where(it => it.State == OccurrenceState.RingFirst);
+            var dates = inDoubt.Select(it => NorwegianDates.Day(it.Starts, words, now)).ToArray();
+            return dates.Length == 0 ? null : $"{words.RingBefore}: {words.InARow([.. dates])}";
+        }
+
         public string? Of(WayToJoin way) => way switch
         {
             WayToJoin.WalkIn => words.JustCome,

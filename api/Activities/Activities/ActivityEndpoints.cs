@@ -71,32 +71,35 @@ internal sealed class ActivityEndpoints : IEndpoints
         }
 
         var found = await grains.ActivityQueries.List(caller.ForActivities(), filter.Filter, filter.Before, filter.Page.Fetch, http.RequestAborted);
-        return filter.Page.Of(found, ActivityListFilter.Key, ActivityResponse.From);
+        var inDoubt = await grains.AgendaQueries.InDoubt(found, http.RequestAborted);
+        return filter.Page.Of(found, ActivityListFilter.Key, it => ActivityResponse.From(it).With(inDoubt));
     }
 
     private static async Task<ApiResult<ActivityResponse>> Get(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Get(caller.ForActivities(), cancellation)).ToResult(ActivityResponse.From);
+        await Respond(await grains.Activity(id).Get(caller.ForActivities(), cancellation), grains, cancellation);
 
     private static Task<ApiResult<ActivityResponse>> Change(ActivityId id, Write<ActivityPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, basedOn) => grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation));
+        Shown(write, grains, (command, basedOn) =>
+            grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Accept(
         ActivityId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
+        Shown(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Leave(
         ActivityId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
+        Shown(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Confirm(ActivityId id, Write<Confirmation> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, basedOn) => write.Body.Announce ? grains.Activity(id).Confirm(command, basedOn, cancellation)
+        Shown(write, grains, (command, basedOn) => write.Body.Announce
+            ? grains.Activity(id).Confirm(command, basedOn, cancellation)
             : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Open(ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
+        Shown(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Hold(ActivityId id, Write<HoldRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, basedOn) => write.Body switch
+        Shown(write, grains, (command, basedOn) => write.Body switch
         {
             { AskParticipants: true } => grains.Activity(id).HoldAndAsk(command, basedOn, write.Body.Attended?.ToCount(), cancellation),
             { Attended: { } counted } => grains.Activity(id).HoldCounted(command, basedOn, counted.ToCount(), cancellation),
@@ -104,17 +107,34 @@ internal sealed class ActivityEndpoints : IEndpoints
         });
 
     private static Task<ApiResult<ActivityResponse>> Report(ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
+        Shown(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
 
     private static async Task<ApiResult<ShapeResponse>> Reshape(
-        ActivityId id, DryRun dryRun, Write<ShapeRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Reshape(write.Command with { Expected = null }, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation))
-            .ToResult(ShapeResponse.From);
+        ActivityId id, DryRun dryRun, Write<ShapeRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var command = write.Command with { Expected = null };
+        var outcome = await grains.Activity(id).Reshape(
+            command, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation);
+        var shown = await outcome.Then(
+            async it => ShapeResponse.From(it, await ActivityResponse.Of(it.Activity, grains, cancellation)));
+        return shown.ToResult(it => it);
+    }
 
     /// <summary>The ETag of an activity covers its revision, which registrations do not change.</summary>
-    private static async Task<ApiResult<ActivityResponse>> Shown<TBody>(Write<TBody> write, Func<Command, long?, Task<Outcome<ActivityView>>> ask)
-        where TBody : class =>
-        (await ask(write.Command with { Expected = null }, write.Command.Expected)).ToResult(ActivityResponse.From);
+    private static async Task<ApiResult<ActivityResponse>> Shown<TBody>(
+        Write<TBody> write, IGrainFactory grains, Func<Command, long?, Task<Outcome<ActivityView>>> ask)
+        where TBody : class
+    {
+        var outcome = await ask(write.Command with { Expected = null }, write.Command.Expected);
+        return await Respond(outcome, grains, CancellationToken.None);
+    }
+
+    internal static async Task<ApiResult<ActivityResponse>> Respond(
+        Outcome<ActivityView> outcome, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var shown = await outcome.Then(it => ActivityResponse.Of(it, grains, cancellation));
+        return shown.ToResult(it => it);
+    }
 
     /// <summary>Leaves out the number of seats taken. Registrations are no public changes, so copies would be outdated without notice.</summary>
     private static JsonNode WithoutCounts(ActivityView view)

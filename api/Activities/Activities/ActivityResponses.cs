@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.DerivedRecords;
 using NetworkBackend.Api.Http.Answers;
@@ -180,6 +182,26 @@ internal sealed partial record ActivityResponse(
     /// <summary>The networks that coordinators removed from it. Only for its owner, and not in lists.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<NetworkRemovalResponse>? RemovedFrom { get; private init; }
+
+    /// <summary>The days about which people should ring first. Left out if there are none, and in exports.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DayWarning>? RingFirst { get; private init; }
+
+    /// <summary>The activity with what the agenda says about its days.</summary>
+    public static async Task<ActivityResponse> Of(
+        ActivityView view, IGrainFactory grains, CancellationToken cancellation) =>
+        From(view).With(await grains.AgendaQueries.InDoubt([view], cancellation));
+
+    /// <summary>Adds its own among these days, also to the ETag: a closed house does not change the revision.</summary>
+    public ActivityResponse With(ImmutableArray<Occurrence> inDoubt)
+    {
+        if (DayWarning.From(inDoubt.Where(it => it.Activity!.Id == Id)) is not { } days)
+        {
+            return this;
+        }
+
+        return this with { RingFirst = days, Tag = Tag.With(JsonSerializer.SerializeToUtf8Bytes(days)) };
+    }
 }
 
 /// <summary>The result of a format or schedule change.</summary>
@@ -199,11 +221,11 @@ internal sealed record ShapeResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static ShapeResponse From(ShapeOutcome it) => new(
-        it.IsDryRun, ActivityResponse.From(it.Activity), it.Kept, it.Asked, it.ChooseUntil, it.Consequences.Length,
+    public static ShapeResponse From(ShapeOutcome it, ActivityResponse activity) => new(
+        it.IsDryRun, activity, it.Kept, it.Asked, it.ChooseUntil, it.Consequences.Length,
         [.. it.Consequences.Take(MostShown).Select(ConsequenceResponse.From)])
     {
-        Tag = ActivityResponse.From(it.Activity).Tag,
+        Tag = activity.Tag,
     };
 }
 

@@ -20,6 +20,9 @@ internal static class RedactionEndpoints
     public static void MapRedactions(this RouteGroupBuilder group) => group.MapPost("/{id}/redactions", Redact).Is(ActivityOperations.RedactActivity);
 
     private static async Task<ApiResult<ActivityResponse>> Redact(
-        ActivityId id, Write<RedactActivityRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(ActivityResponse.From);
+        ActivityId id, Write<RedactActivityRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    {
+        var outcome = await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation);
+        return await ActivityEndpoints.Respond(outcome, grains, cancellation);
+    }
 }

@@ -25,6 +25,9 @@ internal readonly record struct EntityTag(string Value)
         return new($"\"{Convert.ToHexStringLower(digest[..12])}\"");
     }
 
+    /// <summary>The tag of a representation with a further part, which can change within a version.</summary>
+    public EntityTag With(ReadOnlySpan<byte> part) => new($"{Value[..^1]}-{Of(part).Value[1..]}");
+
     /// <summary>The tag of the same representation with a content coding.</summary>
     public EntityTag In(string? coding) => coding is null ? this : new($"{Value[..^1]}-{coding}\"");
 

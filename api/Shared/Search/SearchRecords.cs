@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Api.Agendas;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Changes;
 using NetworkBackend.Members;
@@ -32,7 +34,11 @@ internal sealed record FoundThingResponse(
         Centres: it.Centres,
         Members: it.Members,
         Networks: it.Networks,
-        Topics: it.Topics);
+        Topics: it.Topics) { Warnings = DayWarning.From(it.Days) };
+
+    /// <summary>Of an activity or its announcement: the days that are cancelled or in doubt, if any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DayWarning>? Warnings { get; private init; }
 }
 
 /// <summary>Plain text with the positions of the matching words, in UTF-16 code units.</summary>

@@ -213,6 +213,10 @@ public interface IAgendaQueries : IGrainWithStringKey
     /// <summary>Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.</summary>
     [Alias("of-activity")] Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
 
+    /// <summary>Returns the days of these activities about which people should ring first.</summary>
+    [Alias("in-doubt")]
+    Task<ImmutableArray<Occurrence>> InDoubt(ImmutableArray<ActivityView> activities, CancellationToken cancellation);
+
     /// <summary>Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members. Empty for others.</summary>
     [Alias("of-staff")]
     Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation);

@@ -159,6 +159,11 @@ public sealed partial record Occurrence(
     /// <summary>Its position in the agenda.</summary>
     public AgendaCursor Cursor => new(Starts, Id);
 
+    /// <summary>
+    /// True if people still need to know its state: it is not over, was never held, or may be later than a restore says.
+    /// </summary>
+    public bool MattersAt(DateTimeOffset now) => Ends > now || IsCancelled || Cause == OccurrenceCause.ScheduleLost;
+
     /// <summary>The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.</summary>
     public ImmutableArray<OrganisationId> Members() =>
         [.. (Activity?.Members ?? []).Where(it => it.Consent is ConsentState.Owner or ConsentState.Accepted).Select(it => it.Id)];

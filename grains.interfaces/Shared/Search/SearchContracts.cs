@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -64,6 +65,10 @@ public sealed partial record FoundThing(
     /// <summary>The member organisations that stand behind it.</summary>
     [Id(0)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
+
+    /// <summary>The remaining days of an activity, or of the one that an update announces; empty if all are on.</summary>
+    [Id(1)]
+    public ImmutableArray<Occurrence> Days { get; init; } = [];
 }
 
 /// <summary>Plain text with highlighted matches.</summary>

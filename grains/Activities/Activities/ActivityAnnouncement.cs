@@ -46,6 +46,7 @@ internal static partial class ActivityAnnouncement
             of.Reshaping is null ? null : Labelled(words.Reason, reason),
             $"{words.Kind(profile.Kind)}.",
             of.Halt == ActivityHalt.Postponed ? null : Labelled(words.When, words.TimeOf(of.Times)),
+            Labelled(words.CourseDays, DaysOf(of, words)),
             Labelled(words.Where, Place(of.Format, place, words)),
             Labelled(organisers.Count == 1 ? words.Organiser : words.Organisers, words.Enumerate(organisers)),
             Labelled(words.Price, profile.Price),
@@ -70,6 +71,18 @@ internal static partial class ActivityAnnouncement
             it is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false } ? words.HasOtherSeats : null,
         }.OfType<string>()),
     };
+
+    /// <summary>A course's start and end stay the same if a day between them moves.</summary>
+    private static string? DaysOf(Activity of, AnnouncementWords words)
+    {
+        var days = of.Schedule.Meetings;
+        if (days.Length < 2 || of.Halt != ActivityHalt.None)
+        {
+            return null;
+        }
+
+        return string.Join("; ", days.Select(it => words.TimeOf(new(it.Starts, it.Ends, Period: null))));
+    }
 
     private static string? Place(ActivityFormat format, string? place, AnnouncementWords words) => format switch
     {

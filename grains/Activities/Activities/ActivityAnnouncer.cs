@@ -116,9 +116,7 @@ internal sealed class ActivityAnnouncer(
     {
         var sources = await agenda.Current(CancellationToken.None);
         var placed = sources.Placed(ActivityViews.Of(id, activity, reason: null, Caller.Public));
-        var now = clock.Now();
-        var coming = ActivityOccurrences.Of(placed, now).Where(it => it.Ends > now);
-        return [.. coming.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day)];
+        return [.. ActivityOccurrences.InDoubt(placed, clock.Now()).Select(it => it.Day)];
     }
 
     private async Task<UpdateText> TextOf(string stream, Activity activity, DateOnly[] inDoubt)

@@ -29,7 +29,7 @@ internal sealed partial class ActivityOutbox(
             return JournalJson.Write(announcement);
         }
 
-        return after.IsAnnounced && after.Sequence != before.Sequence ? DaysChanged : null;
+        return after.IsAnnounced && HaveDaysChanged(before, after) ? DaysChanged : null;
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
@@ -78,6 +78,11 @@ internal sealed partial class ActivityOutbox(
 
         return [.. found];
     }
+
+    /// <summary>A new programme can move a day without raising the sequence.</summary>
+    private static bool HaveDaysChanged(Activity before, Activity after) =>
+        after.Sequence != before.Sequence
+        || (after.Revision != before.Revision && !after.Schedule.Meetings.SequenceEqual(before.Schedule.Meetings));
 
     private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
         (version, message) => message switch

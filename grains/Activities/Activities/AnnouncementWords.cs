@@ -41,6 +41,7 @@ internal sealed class AnnouncementWords(string language)
 
     public string Reason => _say["Grunn", "Grunn", "Sivva", "Reason"];
     public string When => _say["Tid", "Tid", "Áigi", "When"];
+    public string CourseDays => _say["Dager", "Dagar", "Beaivvit", "Days"];
     public string Where => _say["Sted", "Stad", "Báiki", "Where"];
     public string Organiser => _say["Arrangør", "Arrangør", "Lágideaddji", "Organiser"];
     public string Organisers => _say["Arrangører", "Arrangørar", "Lágideaddjit", "Organisers"];

@@ -105,6 +105,10 @@ internal static class ActivityOccurrences
     public static IEnumerable<Occurrence> Of(PlacedActivity activity, DateTimeOffset now) =>
         activity.Days.Select(day => Of(activity, IdOf(activity, day.Day), day, now));
 
+    /// <summary>The days about which people should ring first.</summary>
+    public static IEnumerable<Occurrence> InDoubt(PlacedActivity activity, DateTimeOffset now) =>
+        Of(activity, now).Where(it => it.State == OccurrenceState.RingFirst && it.MattersAt(now));
+
     /// <summary>The days that have left its programme, as cancelled.</summary>
     public static IEnumerable<Occurrence> Dropped(PlacedActivity activity, DateTimeOffset now) =>
         from date in activity.View.History?.Dropped ?? []

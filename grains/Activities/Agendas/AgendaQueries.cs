@@ -39,6 +39,21 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(
             async it => ActivityOccurrences.Of((await copy.Current(cancellation)).Placed(it), clock.GetUtcNow()).ToImmutableArray());
 
+    public async Task<ImmutableArray<Occurrence>> InDoubt(
+        ImmutableArray<ActivityView> activities, CancellationToken cancellation)
+    {
+        var expected = activities.RemoveAll(
+            it => it.State is not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full));
+        if (expected.IsEmpty)
+        {
+            return [];
+        }
+
+        var sources = await copy.Current(cancellation);
+        var now = clock.GetUtcNow();
+        return [.. expected.SelectMany(it => ActivityOccurrences.InDoubt(sources.Placed(it), now))];
+    }
+
     public async Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation)
     {
         if (!by.MayReadFor(centre))
@@ -91,9 +106,7 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
         var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
-            .SelectMany(it => ActivityOccurrences.Of(it, now))
-            .Where(it => it.State == OccurrenceState.RingFirst)
-            .Where(it => it.Ends > now || it.Cause == OccurrenceCause.ScheduleLost);
+            .SelectMany(it => ActivityOccurrences.InDoubt(it, now));
         return new(
             [.. own.Where(it => it.Ends > now && it.IsUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
             [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)])

@@ -12,6 +12,7 @@ namespace NetworkBackend.Agendas;
 internal sealed class AgendaSources
 {
     private readonly Lazy<FrozenDictionary<string, ActivityId>> announced;
+    private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> byId;
 
     /// <param name="houses">The centres that are not closed for good.</param>
     /// <param name="offerings">The published offerings that everybody may see.</param>
@@ -38,6 +39,7 @@ internal sealed class AgendaSources
         ];
         ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
+        byId = new(() => Activities.ToDictionary(it => it.View.Id));
         announced = new(() => Activities.ToFrozenDictionary(it => ActivityAnnouncement.IdFor(it.View.Id).Value, it => it.View.Id, StringComparer.Ordinal));
     }
 
@@ -65,6 +67,9 @@ internal sealed class AgendaSources
     /// <summary>The activities that give seats to dates of an offering.</summary>
     public IEnumerable<PlacedActivity> StandingInFor(OfferingView offering) =>
         ActivitiesOf[offering.Owner].Where(it => it.IsStandIn && it.Offering!.Id == offering.Id);
+
+    /// <summary>Null for an activity that is in no list.</summary>
+    public PlacedActivity? Listed(ActivityId id) => byId.Value.GetValueOrDefault(id);
 
     /// <summary>The activity that an update announces; null for other updates.</summary>
     public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;

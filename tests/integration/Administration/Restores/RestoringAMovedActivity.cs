@@ -44,6 +44,8 @@ public class RestoringAMovedActivity
                 ($"/calendars/centres/{owner}.ics", "TENTATIVE"),
                 ($"/feeds/activities.rss?centre={owner}", "Ring først"),
                 ($"/v1/agenda?from={RestartedServer.Day(10)}", "schedule-lost"),
+                (activity, "schedule-lost"),
+                ($"/v1/search?q=fagdag&centre={owner}", "schedule-lost"),
                 ($"/v1/centres/{owner}/waiting", "agenda.ring_first"),
             ];
             foreach (var (path, sign) in outputs)

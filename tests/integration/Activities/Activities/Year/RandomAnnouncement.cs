@@ -101,6 +101,12 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
             hasMember ? $"Arrangører: {centreName} og {memberName}." : $"Arrangør: {centreName}.", Line("Arrangør"));
         Assert.Matches($"{Written(plan.Days.Min)}.*{Written(plan.Days.Max)}", Line("Tid:"));
         Assert.Equal(plan.InDoubt(today), plan.Days.Where(it => it >= today && Line("Ring først:").Contains(Written(it))));
+        if (!plan.IsCancelled && plan.Days.Count > 1)
+        {
+            var named = Line("Dager:").Split(':', ';').Skip(1).Select(it => it.Split(" kl.")[0]);
+            Assert.Equal(plan.Days.Select(Written), named);
+        }
+
         Assert.Contains(speaker, text.Body, StringComparison.Ordinal);
     }
 

@@ -1,0 +1,141 @@
+using System.Text.Json;
+using NetworkBackend.Activities;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>A course meets in its centre's house on three Thursdays.</summary>
+[Collection("gateway")]
+public class WarningAboutACourse(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+    private static readonly string[] thursdays = ["2099-03-05", "2099-03-12", "2099-03-19"];
+
+    private readonly AgendaOutputs outputs = new(gateway);
+    private readonly string title = $"Kurs{Guid.NewGuid():N}"[..20];
+    private string centre = "";
+    private string id = "";
+
+    private string Course => $"/v1/activities/{id}";
+
+    [Theory]
+    [InlineData("2099-03-05", "Ring først")]
+    [InlineData("2099-03-12", "Ring først: 12. mars 2099")]
+    public async Task shows_a_closed_day_in_hits_previews_and_the_api(string day, string warning)
+    {
+        await Publish();
+        var before = await gateway.Public.Get(Course);
+        Assert.False(before.Json.TryGetProperty("ringFirst", out _));
+        Assert.Null(await WarningOfHit(title));
+
+        await Close(day);
+
+        await AssertOnSite(warning);
+        string[] expected = [$"{day} ring-first centre-closed"];
+        var read = (await gateway.Public.Get(Course, ("If-None-Match", before.Header("ETag")!))).IsStatus(200);
+        var written = await gateway.Operator.Post($"{Course}/open", new { }, ("If-Match", read.Header("ETag")!));
+        var listed = (await gateway.Public.Get($"/v1/activities?centre={centre}")).Items.Single();
+        Assert.Equal(expected, Days(read.Json, "ringFirst"));
+        Assert.Equal(expected, Days(written.IsStatus(200).Json, "ringFirst"));
+        Assert.Equal(expected, Days(listed, "ringFirst"));
+        Assert.Equal(expected, await WarningsInSearchApi());
+    }
+
+    [Theory]
+    [InlineData("cancelled", "Avlyst", "called-off")]
+    [InlineData("postponed", "Utsatt", "postponed")]
+    public async Task shows_that_it_does_not_take_place(string to, string warning, string cause)
+    {
+        await Publish();
+
+        (await gateway.Operator.Post($"{Course}/shape", new { to, reason = "Sykdom" }, anyVersion)).IsStatus(200);
+
+        await AssertOnSite(warning);
+        Assert.Equal(thursdays.Select(it => $"{it} cancelled {cause}"), await WarningsInSearchApi());
+    }
+
+    [Fact]
+    public async Task announces_each_move_of_the_middle_day()
+    {
+        await Publish();
+        foreach (var day in new[] { 13, 14 })
+        {
+            var days = new[] { new { day = $"2099-03-{day - 1}", starts = $"2099-03-{day}T18:00" } };
+            var move = new { to = "physical", reason = "Sykdom", days };
+
+            (await gateway.Operator.Post($"{Course}/shape", move, anyVersion)).IsStatus(200);
+
+            await UntilAnnounced($"17.00–19.00; {day}. mars 2099 kl. 18.00–20.00; 19. mars");
+        }
+    }
+
+    [Fact]
+    public async Task announces_a_middle_day_that_a_new_programme_moves()
+    {
+        await Publish();
+        var programme = ProgrammeOn([thursdays[0], "2099-03-11", thursdays[2]]);
+
+        (await gateway.Operator.Patch(Course, new { programme }, anyVersion)).IsStatus(200);
+
+        await UntilAnnounced("; 11. mars 2099");
+    }
+
+    private static object[] ProgrammeOn(string[] days) =>
+        [.. days.Select(it => new { starts = $"{it}T17:00", ends = $"{it}T19:00", title = "Kveld" })];
+
+    private static string[] Days(JsonElement item, string field) =>
+    [
+        .. from day in item.GetProperty(field).EnumerateArray()
+           select $"{day.GetProperty("date")} {day.GetProperty("state")} {day.GetProperty("cause")}",
+    ];
+
+    private async Task AssertOnSite(string warning)
+    {
+        Assert.Equal(warning, await WarningOfHit(title));
+
+        // Only the announcement has this word.
+        Assert.Equal(warning, await WarningOfHit($"{title}+arrangør"));
+        var page = await outputs.Page($"/aktiviteter/{id}");
+        var preview = page.QuerySelector("meta[property='og:description']")!.GetAttribute("content");
+        Assert.StartsWith($"{warning}. ", preview, StringComparison.Ordinal);
+    }
+
+    private async Task<string?> WarningOfHit(string words)
+    {
+        var page = await outputs.Page($"/sok?q={words}");
+        return Assert.Single(page.QuerySelectorAll(".found li")).QuerySelector("p > b")?.TextContent;
+    }
+
+    private async Task<string[]> WarningsInSearchApi() =>
+        Days((await gateway.Public.Get($"/v1/search?q={title}&kind=activity")).Items.Single(), "warnings");
+
+    private Task UntilAnnounced(string words) => Waiting.Until(async () =>
+    {
+        var update = await gateway.Public.Get($"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}");
+        return update.Status == 200
+            && update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!.Contains(words, StringComparison.Ordinal);
+    });
+
+    private async Task Publish()
+    {
+        centre = await gateway.Centre();
+        var proposed = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner = centre, kind = "course", title, format = "physical", location = new { kind = "house", centre },
+            starts = $"{thursdays[0]}T17:00", ends = $"{thursdays[^1]}T19:00", pools = new { physical = new { } },
+            programme = ProgrammeOn(thursdays),
+        });
+        id = proposed.IsStatus(201).Text("id");
+        (await gateway.Operator.Post($"{Course}/confirm", new { }, anyVersion)).IsStatus(200);
+        await UntilAnnounced("Tid:");
+    }
+
+    private async Task Close(string day)
+    {
+        using var staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/apningstider");
+        await staff.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
+        await staff.Press("Stengt", ("dag-fra", day), ("dag-til", day), ("grunn", "Oppussing"));
+    }
+}
