@@ -5,7 +5,7 @@ using Npgsql;
 namespace NetworkBackend.Silo.Backups;
 
 /// <summary>
-/// Copies the files of updates beside the dump, in PostgreSQL's binary format. pg_dump would write two hex digits for each byte and compress these, which takes
+/// Copies files and pictures beside the dump, in PostgreSQL's binary format. pg_dump would write two hex digits for each byte and compress these, which takes
 /// thirty times as long (docs/performance.md).
 /// </summary>
 internal static class PostgresFiles

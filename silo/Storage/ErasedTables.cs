@@ -6,12 +6,14 @@ using NetworkBackend.Journals;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
+using Npgsql;
 
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>
 /// PostgreSQL keeps erased rows in its files until they are written anew with <c>VACUUM (FULL)</c>, which locks a table. This does it in the night after an
 /// erasure, once no older transaction needs the rows, and each night until all tables are done. It also runs after each start, in case a crash prevented it.
+/// It leaves out the tables that an operator or another silo has rewritten meanwhile.
 /// </summary>
 internal sealed partial class ErasedTables(StorageStart start, IDatabase database, TimeProvider clock, ILogger<ErasedTables> log) : BackgroundService
 {
@@ -21,18 +23,26 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
 
     /// <summary>How long requests may wait for a table, in seconds. Less than they wait for a lock.</summary>
     private const int Longest = 10;
+
+    /// <summary>Requests queue behind a rewrite that waits for its lock, as it does during a backup.</summary>
+    private const string LockTimeout = "500ms";
+
+    /// <summary>The tables that are not tried again before the next night.</summary>
+    private readonly HashSet<string> failed = [];
     private volatile bool isErased = true;
 
     /// <summary>A point after all erasures whose rows may still be in the files; null if there are none.</summary>
     private Horizon? afterErasures;
-    private DateOnly? failedOn;
+
+    /// <summary>The files that may have those rows; null until a rewrite would leave the rows out.</summary>
+    private ImmutableArray<TableFile>? oldFiles;
 
     /// <summary>All tables that can hold names, texts that people wrote, or digests of them, as far as they can be erased.</summary>
     public static ImmutableArray<string> All { get; } =
     [
         "activity_row", "attention", "centre_row", "command", "content", "evaluation_turn", "file", "grain_state", "identity", "key_label",
         "left_registrant", "member_row", "network_row",
-        "person", "picture", "picture_file", "recent_erasure", "registrant", "search_document", "unsaved_text", "watched",
+        "person", "picture", "recent_erasure", "registrant", "search_document", "unsaved_text", "watched",
     ];
 
     /// <summary>Called after something was erased.</summary>
@@ -59,7 +69,7 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
 
     /// <summary>Writes the tables anew. Does nothing on SQLite.</summary>
     /// <returns>False if one of them could not be.</returns>
-    public async Task<bool> Rewrite(CancellationToken cancellation)
+    public async Task<bool> Rewrite(IEnumerable<string> tables, CancellationToken cancellation)
     {
         if (database is not PostgresDatabase { Readers: var pool })
         {
@@ -67,9 +77,20 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
         }
 
         var isWhole = true;
-        foreach (var table in All)
+        foreach (var table in tables)
         {
-            isWhole &= await Rewrite(pool, table, cancellation);
+            var result = await Rewrite(pool, table, cancellation);
+            if (result == RewriteResult.Locked)
+            {
+                // A backup holds the other tables too, and a request would wait for each of them in turn.
+                return false;
+            }
+
+            if (result == RewriteResult.Failed)
+            {
+                failed.Add(table);
+                isWhole = false;
+            }
         }
 
         return isWhole;
@@ -88,36 +109,80 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     private async Task<bool> RunOnPostgres(DateTimeOffset now, CancellationToken cancellation)
     {
         var isNight = Oslo.TimeOf(now).IsBetween(night.From, night.To);
-
-        // The backlog also has the erasures of a silo that is gone.
-        if (isErased || (isNight && afterErasures is null && (await ErasureProgress.Backlog(database, cancellation)).Waiting > 0))
+        if (!isNight)
         {
-            // Before the query: something can be erased meanwhile.
-            isErased = false;
-            afterErasures = await CurrentHorizon(cancellation);
+            failed.Clear();
         }
 
-        if (afterErasures is null || !isNight || failedOn == Oslo.DayOf(now))
+        await FindErasures(cancellation);
+        if (afterErasures is not { } horizon)
         {
-            return afterErasures is null;
+            return true;
         }
 
-        if (await HasOlderTransaction(afterErasures.Transaction, cancellation))
+        if (await HasOlderTransaction(horizon.Transaction, cancellation))
         {
-            StillNeeded();
+            if (isNight)
+            {
+                StillNeeded();
+            }
+
             return false;
         }
 
-        if (!await Rewrite(cancellation))
+        if (await IsBeingRewritten(cancellation))
         {
-            failedOn = Oslo.DayOf(now);
             return false;
         }
 
-        await ErasureProgress.Advance(database, afterErasures.LastErasure);
-        afterErasures = null;
-        return true;
+        var files = oldFiles ?? await ErasureProgress.MarkRemovable(database, horizon.LastErasure);
+        oldFiles = files;
+        if (isNight)
+        {
+            var due = await TablesStillIn(files, cancellation);
+            await Rewrite(due.RemoveAll(failed.Contains), cancellation);
+        }
+
+        var left = await TablesStillIn(files, cancellation);
+        if (left.IsEmpty)
+        {
+            afterErasures = null;
+        }
+
+        return left.IsEmpty;
     }
+
+    /// <summary>Moves the horizon past new erasures. The backlog also has those of a silo that is gone.</summary>
+    private async Task FindErasures(CancellationToken cancellation)
+    {
+        // Before the query: something can be erased meanwhile.
+        var isErasedHere = Interlocked.Exchange(ref isErased, false);
+        var horizon = await CurrentHorizon(cancellation);
+        var isNew = horizon.LastErasure != afterErasures?.LastErasure;
+        if (isErasedHere || (isNew && (await ErasureProgress.Backlog(database, cancellation)).Waiting > 0))
+        {
+            afterErasures = horizon;
+            oldFiles = null;
+        }
+    }
+
+    private async Task<ImmutableArray<string>> TablesStillIn(
+        ImmutableArray<TableFile> files, CancellationToken cancellation)
+    {
+        var current = await ErasureProgress.Files(database, cancellation);
+        return [.. current.Intersect(files).Select(it => it.Table)];
+    }
+
+    /// <summary>A rewrite that is under way must not count: it may have begun beside an older transaction.</summary>
+    private async Task<bool> IsBeingRewritten(CancellationToken cancellation) => !(await database.Read(
+        new Statement(
+            """
+            SELECT 1 AS one FROM pg_locks l JOIN pg_database d ON d.oid = l.database
+            WHERE d.datname = current_database() AND l.mode = 'AccessExclusiveLock'
+              AND l.relation IN (SELECT name::regclass FROM unnest(@p0) AS name)
+            """,
+            [All.ToArray()]),
+        row => row.Long("one"), cancellation)).IsEmpty;
 
     private async Task<Horizon> CurrentHorizon(CancellationToken cancellation) => (await database.Read(
         Statement.Of($"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id, coalesce(max(number), 0) AS number FROM erasure"),
@@ -136,14 +201,15 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
             """),
         row => row.Long("one"), cancellation)).IsEmpty;
 
-    private async Task<bool> Rewrite(PostgresPool pool, string table, CancellationToken cancellation)
+    private async Task<RewriteResult> Rewrite(PostgresPool pool, string table, CancellationToken cancellation)
     {
         try
         {
             await using var connection = await pool.Source.OpenConnectionAsync(cancellation);
             try
             {
-                await Run(connection, $"SET lock_timeout = '{Longest}s'; SET statement_timeout = '{Longest}s'", cancellation);
+                var timeouts = $"SET lock_timeout = '{LockTimeout}'; SET statement_timeout = '{Longest}s'";
+                await Run(connection, timeouts, cancellation);
                 var fileQuery = $"SELECT pg_relation_filenode('{table}')::bigint";
                 var oldFile = await Run(connection, fileQuery, cancellation);
                 await Run(connection, $"VACUUM (FULL) {table}", cancellation);
@@ -152,7 +218,7 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
                 if (Equals(oldFile, await Run(connection, fileQuery, cancellation)))
                 {
                     NotOwned(table);
-                    return false;
+                    return RewriteResult.Failed;
                 }
             }
             finally
@@ -163,12 +229,17 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
                 }
             }
 
-            return true;
+            return RewriteResult.Done;
+        }
+        catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.LockNotAvailable)
+        {
+            InUse(table);
+            return RewriteResult.Locked;
         }
         catch (DbException error)
         {
             NotRewritten(error, table);
-            return false;
+            return RewriteResult.Failed;
         }
     }
 
@@ -192,6 +263,17 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
 
     [LoggerMessage(LogLevel.Warning, "Erased rows are still in the files of the table {Table}. Make the server's role the owner of the database")]
     private partial void NotOwned(string table);
+
+    [LoggerMessage(LogLevel.Warning,
+        "Erased rows are still in the files, because another session uses the table {Table}. It is tried again")]
+    private partial void InUse(string table);
+
+    private enum RewriteResult
+    {
+        Done,
+        Locked,
+        Failed,
+    }
 
     /// <param name="Transaction">The id of the next transaction.</param>
     /// <param name="LastErasure">The number of the newest erasure before it.</param>

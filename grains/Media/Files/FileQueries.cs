@@ -76,13 +76,11 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
         row => FileCipher.Decrypt(row.Text("secret"), number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
 
-    public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"INSERT INTO file_part (upload, number, content) VALUES ({to.Upload}, {number}, {FileCipher.Encrypt(to, number, content.AsSpan())})")],
-        clock.Now(), cancellation);
+    public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
+        store.Write([FileTables.StorePart(to, number, content.AsSpan())], clock.Now(), cancellation);
 
-    public async Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) => await large.Query(
-        $"SELECT content FROM file_part WHERE upload = {of.Upload} AND number = {number}",
-        row => FileCipher.Decrypt(of.Secret, number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
+    public Task<ImmutableArray<byte>> Written(FileParts of, int number, CancellationToken cancellation) =>
+        FileTables.ReadPart(large, of, number, cancellation);
 
     public async Task<Outcome<FileView>> StoreOnce(Caller by, FileDraft draft, CancellationToken cancellation)
     {

@@ -22,6 +22,21 @@ internal static class FileTables
           {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
         """);
 
+    public static Statement StorePart(FileParts parts, int number, ReadOnlySpan<byte> content) => Statement.Of($"""
+        INSERT INTO file_part (upload, number, content)
+        VALUES ({parts.Upload}, {number}, {FileCipher.Encrypt(parts, number, content)})
+        """);
+
+    /// <summary>Reads and decrypts a part; empty if there is none.</summary>
+    public static async Task<ImmutableArray<byte>> ReadPart(
+        LargeReads large, FileParts parts, int number, CancellationToken cancellation)
+    {
+        var found = await large.Query(
+            $"SELECT content FROM file_part WHERE upload = {parts.Upload} AND number = {number}",
+            row => FileCipher.Decrypt(parts.Secret, number, row.Bytes("content")), cancellation);
+        return found is [var part] ? ImmutableArray.Create(part) : [];
+    }
+
     public static AttachedFile Of(IRow row) => new(
         new(row.Text("id")), new(row.Text("address")), (int)row.Long("number"), row.Text("name"), row.Text("media_type"), row.Long("length"), row.Text("hash"));
 

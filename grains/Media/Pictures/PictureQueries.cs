@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Files;
 using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
@@ -25,16 +26,17 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
 
     public async Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation)
     {
-        var widths = await readModel.Query($"SELECT width FROM picture_file WHERE picture = {id.Value} ORDER BY width", row => row.Long("width"), cancellation);
-        if (widths.IsEmpty)
+        var found = await readModel.Query(
+            $"SELECT secret, widths, heights FROM picture WHERE id = {id.Value}",
+            row => (Secret: row.Text("secret"), Sizes: StoredPictures.Sizes(row)), cancellation);
+        if (found is not [var picture] || picture.Sizes.IsEmpty)
         {
             return null;
         }
 
-        var wanted = widths.Any(it => it >= width) ? widths.First(it => it >= width) : widths[^1];
-        return (await large.Query(
-            $"SELECT width, height, content FROM picture_file WHERE picture = {id.Value} AND width = {wanted}",
-            row => new PictureFile((int)row.Long("width"), (int)row.Long("height"), ImmutableArray.Create(row.Bytes("content"))),
-            cancellation)).SingleOrDefault();
+        var size = picture.Sizes.FirstOrDefault(it => it.Width >= width, picture.Sizes[^1]);
+        FileParts parts = new(StoredPictures.Upload(id), picture.Secret);
+        var content = await FileTables.ReadPart(large, parts, number: size.Width, cancellation);
+        return content.IsEmpty ? null : new(size.Width, size.Height, content);
     }
 }

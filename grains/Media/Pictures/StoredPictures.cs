@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Globalization;
+using System.Security.Cryptography;
+using NetworkBackend.Files;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
@@ -6,6 +9,7 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>
 /// Stores pictures in the database, which all silos share and backups include. They can show people, so they are kept outside the journal and can be erased.
+/// Each size is encrypted like a part of a file (<see cref="FileCipher"/>), with its width as the number.
 /// </summary>
 internal static class StoredPictures
 {
@@ -13,16 +17,36 @@ internal static class StoredPictures
     public const string Columns =
         "p.id AS picture, p.alt AS picture_alt, p.focus_x AS picture_x, p.focus_y AS picture_y, p.widths AS picture_widths, p.height AS picture_height";
 
+    /// <summary>Sorts after the hexadecimal ids of uploads, so the sweep of abandoned ones leaves pictures.</summary>
+    private const string UploadPrefix = "picture/";
+
     public static ImmutableArray<Statement> Store(PictureId id, PictureCaption caption, ImmutableArray<PictureFile> files) =>
     [
         Statement.Of($"""
             INSERT INTO picture (id, alt, focus_x, focus_y, widths, height)
             VALUES ({id.Value}, {caption.Alt}, {caption.FocusX}, {caption.FocusY}, {string.Join(' ', files.Select(it => it.Width))}, {files[^1].Height})
             """),
-        .. files.Select(it => Statement.Of($"""
-            INSERT INTO picture_file (picture, width, height, content) VALUES ({id.Value}, {it.Width}, {it.Height}, {it.Content.ToArray()})
-            """)),
+        .. StoreFiles(id, files),
     ];
+
+    /// <summary>Encrypts the sizes of a picture with a new key, which goes into the picture's row.</summary>
+    public static ImmutableArray<Statement> StoreFiles(PictureId id, ImmutableArray<PictureFile> files)
+    {
+        FileParts parts = new(Upload(id), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
+        var heights = string.Join(' ', files.OrderBy(it => it.Width).Select(it => it.Height));
+        return
+        [
+            Statement.Of($"UPDATE picture SET secret = {parts.Secret}, heights = {heights} WHERE id = {id.Value}"),
+            .. files.Select(it => FileTables.StorePart(parts, number: it.Width, it.Content.AsSpan())),
+        ];
+    }
+
+    /// <summary>The key of a picture's rows in <c>file_part</c>.</summary>
+    public static string Upload(PictureId id) => UploadPrefix + id.Value;
+
+    /// <summary>The sizes in a row with <c>widths</c> and <c>heights</c>, from the narrowest.</summary>
+    public static ImmutableArray<(int Width, int Height)> Sizes(IRow row) =>
+        [.. Numbers(row.Text("widths")).Order().Zip(Numbers(row.Text("heights")))];
 
     public static Statement Describe(PictureId id, PictureCaption caption) =>
         Statement.Of(
@@ -33,7 +57,7 @@ internal static class StoredPictures
 
     public static ImmutableArray<Statement> Erase(PictureId id) =>
     [
-        Statement.Of($"DELETE FROM picture_file WHERE picture = {id.Value}") with { Erases = true },
+        Statement.Of($"DELETE FROM file_part WHERE upload = {Upload(id)}") with { Erases = true },
         Statement.Of($"DELETE FROM picture WHERE id = {id.Value}") with { Erases = true },
     ];
 
@@ -45,7 +69,7 @@ internal static class StoredPictures
               SELECT 1 FROM picture_use WHERE picture = {id.Value} AND audience > 0 AND NOT (kind = 'update' AND id = {update.Value}))
             """) with { Erases = true },
         Statement.Of($"""
-            DELETE FROM picture_file WHERE picture = {id.Value} AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
+            DELETE FROM file_part WHERE upload = {Upload(id)} AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
             """) with { Erases = true },
     ];
 
@@ -56,9 +80,10 @@ internal static class StoredPictures
             SELECT p.id FROM picture p WHERE NOT EXISTS (SELECT 1 FROM picture_use u WHERE u.picture = p.id)
               AND (SELECT j.at FROM journal j WHERE j.stream = 'picture/b:' || p.id AND j.version = 1) < @p0
             """;
+        const string Uploads = $"SELECT '{UploadPrefix}' || unused.id FROM ({NeverUsed}) AS unused";
         return
         [
-            new($"DELETE FROM picture_file WHERE picture IN ({NeverUsed})", [storedBefore]) { Erases = true },
+            new($"DELETE FROM file_part WHERE upload IN ({Uploads})", [storedBefore]) { Erases = true },
             new($"DELETE FROM picture WHERE id IN ({NeverUsed})", [storedBefore]) { Erases = true },
         ];
     }
@@ -66,6 +91,10 @@ internal static class StoredPictures
     /// <summary>The picture in a row with <see cref="Columns"/>; null if there is none.</summary>
     public static ShownPicture? Of(IRow row) => row.TextOrNull("picture") is not { } id ? null : new(
         new(id), new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
-        [.. row.Text("picture_widths").Split(' ').Select(it => int.Parse(it, System.Globalization.CultureInfo.InvariantCulture))],
+        [.. Numbers(row.Text("picture_widths"))],
         (int)row.Long("picture_height"));
+
+    private static IEnumerable<int> Numbers(string list) => list
+        .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        .Select(it => int.Parse(it, CultureInfo.InvariantCulture));
 }

@@ -4,6 +4,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Files;
 using NetworkBackend.Keys;
 using NetworkBackend.Persons;
+using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Silo.Storage.Databases;
@@ -120,7 +121,7 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
             UnsavedCopies.Delete(it.Owner),
         ],
         Erasure.Replaced => [.. ErasedTexts.Delete(it.Owner, [it.Id]), UnsavedCopies.Delete(it.Owner)],
-        Erasure.Picture => [Statement.Of($"DELETE FROM picture_file WHERE picture = {it.Id}"), Statement.Of($"DELETE FROM picture WHERE id = {it.Id}")],
+        Erasure.Picture => StoredPictures.Erase(new PictureId(it.Id)),
         Erasure.File =>
         [
             // The search has its words.

@@ -49,6 +49,11 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
             }
 
             await session.Script(database.Translate(script.Text));
+            if (script.Number == PictureEncryption.Migration)
+            {
+                await PictureEncryption.Run(database, session);
+            }
+
             await session.Execute(
                 $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.Form}, {clock.GetUtcNow()})");
             tell?.Invoke(script);

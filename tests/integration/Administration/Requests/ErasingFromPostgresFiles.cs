@@ -1,5 +1,7 @@
 using System.Text;
 using NetworkBackend.Monitoring;
+using NetworkBackend.Pictures;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
@@ -13,6 +15,7 @@ namespace NetworkBackend.Tests.Requests;
 public class ErasingFromPostgresFiles
 {
     private static readonly DateTimeOffset night = new(2026, 1, 15, 3, 30, 0, TimeSpan.FromHours(1));
+    private static readonly DateTimeOffset day = night.AddHours(12);
 
     [PostgresFact]
     public async Task leaves_no_word_in_them_after_the_night()
@@ -40,7 +43,7 @@ public class ErasingFromPostgresFiles
             await begin.ExecuteNonQueryAsync();
             await Erase(silo.Grains, registration);
 
-            Assert.True(await tables.Rewrite(default));
+            await Waiting.Until(() => tables.Rewrite(ErasedTables.All, default));
             await Databases.Administer(superuser, "CHECKPOINT");
             Assert.NotEmpty(await Found(folder));
             Assert.False(await tables.RunIfDue(night, default));
@@ -85,6 +88,95 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
+    public async Task leaves_no_key_of_a_picture_and_does_not_rewrite_the_pictures()
+    {
+        const string Parts = "SELECT pg_relation_filenode('file_part')::bigint AS number";
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database);
+        var superuser = await Databases.AsSuperuser(database.Options.Database!);
+        var folder = await Folder(superuser);
+        if (!CanRead(folder))
+        {
+            return;
+        }
+
+        PictureId[] pictures = [new("pic-erased"), new("pic-kept")];
+        PictureFile file = new(Width: 480, Height: 320, [.. "Forglemmegei"u8]);
+        await storage.Events.Write(
+            [.. pictures.SelectMany(it => StoredPictures.Store(it, new("Et bål"), [file]))], TestClock.Now, default);
+        var keys = await storage.Rows.Query(
+            $"SELECT secret FROM picture ORDER BY id", it => it.Text("secret"), default);
+        var before = (await storage.Numbers(Parts)).Single();
+        await storage.Run("ANALYZE picture");
+
+        await storage.Events.Write(StoredPictures.Erase(pictures[0]), TestClock.Now, default);
+        await Waiting.Until(() => storage.Get<ErasedTables>().RunIfDue(night, default));
+
+        await Databases.Administer(superuser, "CHECKPOINT");
+        Assert.Equal(keys[1], Assert.Single(await Found(folder, [.. keys, "Forglemmegei"])));
+        Assert.Equal([before], await storage.Numbers(Parts));
+    }
+
+    [PostgresFact]
+    public async Task counts_a_manual_rewrite_of_all_tables_for_the_erasures_before_it()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using (var stopped = await OpenStorage.Open(database))
+        {
+            await ErasePerson(stopped, "per-1");
+            await UntilRemovable(stopped);
+            await RewriteManually(database, ErasedTables.All.Remove("content"));
+            await ErasePerson(stopped, "per-2");
+            await UntilRemovable(stopped);
+            Assert.Equal(2, (await Backlog(stopped))!.Waiting);
+        }
+
+        await RewriteManually(database, ["content"]);
+
+        await using var storage = await OpenStorage.Open(database);
+        Assert.Equal(1, (await Backlog(storage))!.Waiting);
+    }
+
+    [PostgresFact]
+    public async Task does_not_count_a_manual_rewrite_beside_an_older_transaction()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database);
+        await using (await Session(database, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1"))
+        {
+            await ErasePerson(storage, "per-1");
+            Assert.False(await storage.Get<ErasedTables>().RunIfDue(day, default));
+            await RewriteManually(database, ErasedTables.All);
+        }
+
+        await UntilRemovable(storage);
+
+        Assert.Equal(1, (await Backlog(storage))!.Waiting);
+    }
+
+    [PostgresFact]
+    public async Task yields_to_a_backup_and_rewrites_only_the_remaining_tables_in_the_same_night()
+    {
+        const string Content = "SELECT pg_relation_filenode('content')::bigint AS number";
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database);
+        var tables = storage.Get<ErasedTables>();
+        await ErasePerson(storage, "per-1");
+        await UntilRemovable(storage);
+        await RewriteManually(database, ["content"]);
+        var rewritten = (await storage.Numbers(Content)).Single();
+        await using (await Session(database, "BEGIN; LOCK TABLE person IN ACCESS SHARE MODE"))
+        {
+            Assert.False(await tables.RunIfDue(night, default));
+        }
+
+        await Waiting.Until(() => tables.RunIfDue(night, default));
+
+        Assert.Equal(0, (await Backlog(storage))!.Waiting);
+        Assert.Equal([rewritten], await storage.Numbers(Content));
+    }
+
+    [PostgresFact]
     public async Task is_not_done_while_a_table_belongs_to_another_role()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
@@ -96,7 +188,7 @@ public class ErasingFromPostgresFiles
             ALTER DATABASE {new NpgsqlConnectionStringBuilder(database.Options.Database).Database} OWNER TO CURRENT_USER
             """);
 
-        Assert.False(await storage.Get<ErasedTables>().Rewrite(default));
+        Assert.False(await storage.Get<ErasedTables>().Rewrite(["person"], default));
     }
 
     [PostgresFact]
@@ -121,17 +213,43 @@ public class ErasingFromPostgresFiles
 
     private static async Task<ErasureBacklog?> Backlog(OpenStorage storage) => (await storage.Get<IDatabaseProbe>().Read(default)).Erasures;
 
+    private static Task ErasePerson(OpenStorage storage, string id) => storage.Run(
+        $"INSERT INTO person (id, name) VALUES ('{id}', 'Navn'); UPDATE person SET name = NULL WHERE id = '{id}'");
+
+    /// <summary>Checks by day until no transaction, also of another test, is older than the erasures.</summary>
+    private static Task UntilRemovable(OpenStorage storage) => Waiting.Until(async () =>
+    {
+        await storage.Get<ErasedTables>().RunIfDue(day, default);
+        var marked = await storage.Numbers(
+            "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)");
+        return marked.Any();
+    });
+
+    private static Task RewriteManually(FreshDatabase database, IEnumerable<string> tables) =>
+        Databases.Administer(database.Options.Database!, $"VACUUM (FULL) {string.Join(", ", tables)}");
+
+    private static async Task<NpgsqlConnection> Session(FreshDatabase database, string sql)
+    {
+        NpgsqlConnection connection = new($"{database.Options.Database};Pooling=false");
+        await connection.OpenAsync();
+        await using NpgsqlCommand command = new(sql, connection);
+        await command.ExecuteNonQueryAsync();
+        return connection;
+    }
+
     /// <summary>The names that stand in the files of the database, also as the words of the search index.</summary>
-    private static async Task<string[]> Found(string folder)
+    private static Task<string[]> Found(string folder) => Found(folder, [.. Names]);
+
+    private static async Task<string[]> Found(string folder, string[] words)
     {
         HashSet<string> found = [];
         foreach (var file in Directory.GetFiles(folder))
         {
             var text = Encoding.Latin1.GetString(await File.ReadAllBytesAsync(file));
-            found.UnionWith(Names.Where(it => text.Contains(it, StringComparison.OrdinalIgnoreCase)));
+            found.UnionWith(words.Where(it => text.Contains(it, StringComparison.OrdinalIgnoreCase)));
         }
 
-        return [.. Names.Where(found.Contains)];
+        return [.. words.Where(found.Contains)];
     }
 
     internal static async Task<string> Folder(string superuser)

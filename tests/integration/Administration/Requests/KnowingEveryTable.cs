@@ -16,7 +16,7 @@ public class KnowingEveryTable
         notice offering_row old_address opening_hours organisation organisation_number orleansquery page_text picture_use proceedings_part push_request
         push_subscription push_topic recommendation registration_notice reminder response_amendment response_comment response_section response_submission
         schema_script source_address source_notice source_poll source_row untold update_label update_picture update_row update_variant
-        removal restore_task
+        removal restore_task table_rewrite
         webhook_delivery webhook_fanout webhook_health webhook_item webhook_notice webhook_replay webhook_row webhook_type
         """;
 

@@ -24,6 +24,7 @@ public class EndingWhatNobodyNeeds
 
         Assert.Equal([owner, closed, unused, picture], await LeftAfter(days: 364));
         Assert.Equal([owner, picture], await LeftAfter(days: 2));
+        Assert.NotNull(await server.Service<IGrainFactory>().PictureQueries.File(new(picture), width: 1, default));
         await server.Service<ErasureLog>().Write(default);
         Assert.DoesNotMatch($"{unused}|{person}", server.Log);
 
@@ -34,7 +35,10 @@ public class EndingWhatNobodyNeeds
             await server.Service<FormerColleagues>().Erase(default);
             await server.Service<ForgottenTexts>().Delete(default);
             var left = await server.Service<IReadModel>().Query(
-                $"SELECT organisation AS id FROM authority_row UNION SELECT id FROM picture UNION SELECT picture FROM picture_file",
+                $"""
+                SELECT organisation AS id FROM authority_row UNION SELECT id FROM picture
+                UNION SELECT replace(upload, 'picture/', '') FROM file_part
+                """,
                 row => row.Text("id"), default);
             return new[] { owner, closed, unused, picture }.Intersect(left);
         }

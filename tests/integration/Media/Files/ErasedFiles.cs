@@ -1,6 +1,7 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Files;
 using NetworkBackend.Pages;
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Updates;
@@ -46,7 +47,11 @@ internal static class ErasedFiles
     {
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Old, OfPage));
         Assert.Equal(0, Assert.Single(await silo.Get<IDatabase>().Read(
-            new("SELECT count(*) AS parts FROM file_part WHERE upload NOT IN (SELECT upload FROM file)", []), row => row.Long("parts"), default)));
+            Statement.Of($"""
+                SELECT count(*) AS parts FROM file_part
+                WHERE upload NOT IN (SELECT upload FROM file UNION SELECT 'picture/' || id FROM picture)
+                """),
+            row => row.Long("parts"), default)));
         Assert.Empty(await Found(silo, OfPage));
         Assert.Equal(update.Value, Assert.Single(await Found(silo, Newest)));
         Assert.Equal(newest, (await silo.Grains.FileQueries.Serve(Caller.Public, old, null, default))!.File.Id);

@@ -76,7 +76,7 @@ public class ErasingEveryMarker
                 Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
                 if (kind == DatabaseKind.Postgres)
                 {
-                    await Waiting.Until(() => silo.Get<ErasedTables>().Rewrite(default));
+                    await Waiting.Until(() => silo.Get<ErasedTables>().Rewrite(ErasedTables.All, default));
                 }
             }
 

@@ -1,0 +1,2 @@
+-- form 9
+DROP TABLE picture_file;

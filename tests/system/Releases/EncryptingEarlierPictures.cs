@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using System.Net;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Backups;
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Releases;
+
+/// <summary>Release 0.6.0 was the last one that stored pictures without a key.</summary>
+[Collection("releases"), Trait("Size", "long")]
+public class EncryptingEarlierPictures
+{
+    private static readonly Release release = new("0.6.0");
+
+    [PostgresTheory, InlineData(""), InlineData("postgres")]
+    public async Task keeps_addresses_and_bytes_through_a_kill_and_erasures_through_a_restore(string variant)
+    {
+        await using var data = await GoldenData.Of(release, variant);
+        var files = await PlainFiles(data.Home);
+        var erased = files[0];
+        var backup = Path.Combine(Databases.Folder(), "backup");
+        Assert.Equal(0, (await data.Home.Ask("--backup-to", backup, "--with-secrets")).Code);
+
+        Assert.Equal(137, (await data.Home.Dies("picture-encrypted", visit: 3, "--prepare")).Code);
+
+        Assert.Equal(files.Length, (await PlainFiles(data.Home)).Length);
+        await using (var upgraded = await data.Home.StartAt(GoldenAnswers.TimeOf(release, variant)))
+        {
+            await Serves(upgraded, data.OperatorKey, files);
+            using var client = upgraded.With(data.OperatorKey);
+            using var deleted = await client.DeleteAsync($"/v1/pictures/{erased.Picture}");
+            Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
+            Assert.Equal(0, await upgraded.Stop());
+        }
+
+        await using var other = await Installation.Nowhere(data.Home.Kind);
+        Assert.Equal(0, (await other.Ask("--restore-from", backup)).Code);
+        File.Copy(
+            Path.Combine(data.Home.Folder, DataFiles.Erased), Path.Combine(other.Folder, DataFiles.Erased),
+            overwrite: true);
+        await using var restored = await other.StartAt(GoldenAnswers.TimeOf(release, variant).AddMinutes(5));
+        await Serves(restored, data.OperatorKey, files.RemoveAll(it => it.Picture == erased.Picture));
+        using var staff = restored.With(data.OperatorKey);
+        Assert.Equal(HttpStatusCode.NotFound, (await staff.GetAsync(erased.Address)).StatusCode);
+    }
+
+    [PostgresFact]
+    public async Task keeps_them_in_a_move_to_postgres()
+    {
+        await using var data = GoldenData.Of(release);
+        await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
+        var files = await PlainFiles(data.Home);
+
+        Assert.Equal(0, (await data.Home.Ask([.. there.Places[2..], "--move-to", there.Folder])).Code);
+
+        await using var moved = await there.StartAt(GoldenAnswers.TimeOf(release));
+        await Serves(moved, data.OperatorKey, files);
+    }
+
+    private static async Task Serves(Server server, string key, ImmutableArray<PlainFile> files)
+    {
+        Assert.NotEmpty(files);
+        using var client = server.With(key);
+        foreach (var file in files)
+        {
+            Assert.Equal(file.Content, await client.GetByteArrayAsync(file.Address));
+        }
+    }
+
+    private static async Task<ImmutableArray<PlainFile>> PlainFiles(Installation home)
+    {
+        await using var database = OpenStorage.Reach(new() { DataFolder = home.Folder, Database = home.Connection });
+        return await database.Read(
+            Statement.Of($"SELECT picture, width, content FROM picture_file ORDER BY picture, width"),
+            row => new PlainFile(row.Text("picture"), row.Long("width"), row.Bytes("content")), default);
+    }
+
+    private sealed record PlainFile(string Picture, long Width, byte[] Content)
+    {
+        public string Address => $"/pictures/{Picture}-{Width}.jpg";
+    }
+}
