@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
+using NetworkBackend.Offerings;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -78,14 +79,29 @@ internal sealed partial record Activity
             || (isExplained && (hasOtherPlace || hasOtherDays));
         if (!reshapes)
         {
-            var edited = Change(by, basedOn, change, context, now);
+            var edited = Change(by, basedOn, change, context, now).Then(FollowAccess);
             return shape.Reason.Length == 0 ? edited : edited.Then(_ => CorrectReason(reasonHash, now));
         }
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
         return ChangeShape(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
             .Then(events => With(events).ChangeAfterShape(by, change, context, now))
-            .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now));
+            .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now))
+            .Then(FollowAccess);
+
+        Decision<ActivityEvent> FollowAccess(ImmutableArray<ActivityEvent> events)
+        {
+            var isNewAnswer = profile.Access != Facts.Profile.Access && change.Then != ActivityStep.Open;
+            return isNewAnswer ? With(events).CloseUnneededRegistration(now) : Decision.AlreadySo;
+        }
+    }
+
+    /// <summary>It stays open for those who have signed up, because seats and offers move only while it is.</summary>
+    private Decision<ActivityEvent> CloseUnneededRegistration(DateTimeOffset now)
+    {
+        var isNeeded = Facts!.Profile.Access is null or OfferingAccess.SignUp
+            || Seats.All.Values.Any(it => it.State != RegistrationState.Cancelled);
+        return Phase == ActivityPhase.Open && !isNeeded ? new RegistrationClosed(now) : Decision.AlreadySo;
     }
 
     private Decision<ActivityEvent> ChangeAfterShape(

@@ -231,6 +231,7 @@ internal sealed partial record Activity
         DatesAnswered it => this with { Dates = After(it), Revision = Revision + 1 },
         ActivityConfirmed it => (Revised(it.At) with { Phase = ActivityPhase.Confirmed, IsQuiet = it.IsQuiet }).Announced(it.At),
         RegistrationOpened it => Revised(it.At) with { Phase = ActivityPhase.Open },
+        RegistrationClosed it => Revised(it.At) with { Phase = ActivityPhase.Confirmed },
         ActivityHeld it => Revised(it.At) with
         {
             Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held, Counted = it.Counted ?? Counted,

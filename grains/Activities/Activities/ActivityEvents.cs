@@ -19,6 +19,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(DatesAnswered), "activity.dates_answered")]
 [JsonDerivedType(typeof(ActivityConfirmed), "activity.confirmed")]
 [JsonDerivedType(typeof(RegistrationOpened), "activity.opened")]
+[JsonDerivedType(typeof(RegistrationClosed), "activity.registration_closed")]
 [JsonDerivedType(typeof(ActivityHeld), "activity.held")]
 [JsonDerivedType(typeof(ActivityReported), "activity.reported")]
 [JsonDerivedType(typeof(ActivityReshaped), "activity.reshaped")]
@@ -98,6 +99,9 @@ internal sealed record ActivityConfirmed(DateTimeOffset At) : ActivityEvent
 }
 
 internal sealed record RegistrationOpened(DateTimeOffset At) : ActivityEvent;
+
+/// <summary>Takes back <see cref="RegistrationOpened"/>, while nobody is signed up.</summary>
+internal sealed record RegistrationClosed(DateTimeOffset At) : ActivityEvent;
 
 internal sealed record ActivityHeld(DateTimeOffset At) : ActivityEvent
 {

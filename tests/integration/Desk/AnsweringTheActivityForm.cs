@@ -42,6 +42,42 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
         Assert.Equal(state, await Stored("state"));
     }
 
+    [Theory]
+    [InlineData("WalkIn", "2099-01-19T18:00"), InlineData("Referral", "2099-02-02T10:00")]
+    public async Task closes_and_reopens_sign_up_when_the_answer_changes(string access, string start)
+    {
+        await Publish();
+        await staff.Press("Lagre", ("adgang", access), ("fra", start));
+        Assert.Equal("confirmed", await Stored("state"));
+
+        await staff.Press("Lagre", ("adgang", "SignUp"));
+        Assert.Equal("open", await Stored("state"));
+    }
+
+    [Fact]
+    public async Task keeps_a_sign_up_that_staff_opened_for_a_drop_in()
+    {
+        await Publish(("adgang", "WalkIn"));
+        await staff.Press("Åpne påmeldingen");
+        await staff.Press("Lagre", ("pris", "50 kroner"));
+
+        Assert.Equal("open", await Stored("state"));
+    }
+
+    [Fact]
+    public async Task makes_sign_up_optional_and_unlimited_if_a_new_drop_in_has_participants()
+    {
+        await Publish(("plasser", "1"));
+        using var guest = await SignUp();
+        await staff.Press("Lagre", ("adgang", "WalkIn"));
+        Says("«Bare kom» har ingen påmelding");
+        await staff.Press("Lagre", ("plasser", ""));
+        Says("Påmeldingene gjelder fortsatt");
+        await staff.Press("Ja, det stemmer");
+
+        Assert.Equal(("open", "walk-in"), (await Stored("state"), await Stored("access")));
+    }
+
     [Fact]
     public async Task moves_without_a_question_and_keeps_the_rest_if_nobody_is_affected()
     {

@@ -21,7 +21,7 @@ public class RememberingEveryEvent
     private static readonly string[] ofALaterDay =
     [
         "hours.tidied", "offering.tidied", "activity.repeats_converted",
-        "activity.schedule_lost", "activity.schedule_confirmed",
+        "activity.schedule_lost", "activity.schedule_confirmed", "activity.registration_closed",
     ];
 
     [Fact]

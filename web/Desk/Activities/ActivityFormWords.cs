@@ -92,6 +92,10 @@ internal static class ActivityFormWords
             "«Bare kom» har ingen påmelding. Velg «Meld deg på», eller tøm feltene under.",
             "«Berre kom» har inga påmelding. Vel «Meld deg på», eller tøm felta under.",
             "‘Just come’ has no sign-up. Choose ‘Sign up’, or empty the fields below it."];
+        public string SignUpStaysOpen => words[
+            "Noen har allerede meldt seg på. Påmeldingene gjelder fortsatt, og andre kan også melde seg på.",
+            "Nokon har alt meldt seg på. Påmeldingane gjeld framleis, og andre kan òg melde seg på.",
+            "Some people have already signed up. Their sign-ups still count, and others can sign up too."];
         public string PublishedMeanwhile => words[
             "Aktiviteten er publisert i mellomtiden, med et annet tidspunkt. Lagrer du nå, flytter du den.",
             "Aktiviteten er publisert i mellomtida, med eit anna tidspunkt. Lagrar du no, flyttar du han.",

@@ -19,6 +19,10 @@ internal sealed class ActivityMistakes(TypedActivity typed)
 
     private bool Publishes => typed.IsDraft && Request.Button == ActivityForm.Publish;
 
+    private bool DropsSignUpInUse => Changes("adgang")
+        && typed.Stored is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
+        && typed.Stored.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
+
     public async Task<PlaceDoubt> CheckPlace(CancellationToken cancellation)
     {
         var isDue = ActivityForm.Publishes(Request) || Changes(LocationField.Name) || Changes("sted");
@@ -44,6 +48,7 @@ internal sealed class ActivityMistakes(TypedActivity typed)
         [
             Publishes && typed.IsPast ? Words.TimeIsOver : null,
             place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
+            DropsSignUpInUse ? Words.SignUpStaysOpen : null,
         ];
         return string.Join(' ', all.OfType<string>());
     }
@@ -76,12 +81,12 @@ internal sealed class ActivityMistakes(TypedActivity typed)
         var isDue = Publishes || Changes("adgang");
         var isOnline = typed.Format == ActivityFormat.Digital;
         var hasSignUp = typed.Profile.SignUpUrl is not null || typed.SignUpUntil is not null;
+        var hasSeats = Request.Number("plasser") > 0;
         return typed.Profile.Access switch
         {
             null when isDue => Words.SayHowToJoin,
             OfferingAccess.WalkIn when isOnline && (isDue || Changes(LocationField.Name)) => Words.OnlineNeedsLink,
-            OfferingAccess.WalkIn when isDue && hasSignUp => Words.WalkInHasSignUp,
-            OfferingAccess.WalkIn when Publishes && Request.Number("plasser") > 0 => Words.WalkInHasSignUp,
+            OfferingAccess.WalkIn when isDue && (hasSignUp || hasSeats) => Words.WalkInHasSignUp,
             _ => null,
         };
     }
