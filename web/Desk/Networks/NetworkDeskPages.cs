@@ -32,6 +32,9 @@ public sealed record NetworkDeskModel(
 
     /// <summary>Its public consultations and op-eds, latest deadline first.</summary>
     public ImmutableArray<ConsultationView> JointTexts { get; init; } = [];
+
+    /// <summary>The membership that a coordinator has chosen to change; null for none.</summary>
+    public MembershipView? Chosen { get; init; }
 }
 
 /// <summary>An organisation's networks, and their memberships.</summary>
@@ -109,6 +112,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             Coming = [.. coming],
             Offerings = await OfferingsOf(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
+            Chosen = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
         return await renderer.Desk<OwnNetworkPage>(request.At, model);
     }

@@ -72,6 +72,10 @@ internal static class SetupWords
             $"Dette gjekk ikkje for {names}. Prøv ein gong til.",
             $"This did not work for {names}. Please try again."];
         public string EndMembership => words["Meld ut", "Meld ut", "End membership"];
+        public string WhoseMembershipEnds => words[
+            "Hvem skal meldes ut?",
+            "Kven skal meldast ut?",
+            "Whose membership should end?"];
         public string RenameNetwork => words["Endre navnet", "Endre namnet", "Change the name"];
 
         public string NameOfGap(CentreGap gap) => gap switch

@@ -54,8 +54,11 @@ public class RunningANetwork(RunningGateway gateway)
         using var centre = await Visitor.For(gateway, network.Centre, "leader");
         using var member = await Visitor.For(gateway, network.Member, "leader");
         await centre.Follow(network.Id);
+        Assert.DoesNotContain("Gjør til", centre.Text, StringComparison.Ordinal);
+        await centre.Open(centre.Page.QuerySelector($"a[href*='medlem={network.Centre}']")!.GetAttribute("href")!);
         await centre.Press("Gjør til observatør");
         Assert.Contains("må ha en koordinator", centre.Text, StringComparison.Ordinal);
+        await centre.Follow(network.Member);
         await centre.Press("Gjør til koordinator");
         await member.Follow(network.Id);
 

@@ -132,7 +132,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await admin.Press("Legg til", ("adresse", "fjorden"));
         await admin.Press("Endre navnet", ("navn", "Fjordnettverket"));
         await admin.Press("Lagre", ("hvem", "tunet"));
-        await admin.Press("Meld ut");
+        await admin.Press("Meld ut", ("medlem", "tunet"));
 
         var network = await gateway.Public.Get("/v1/networks/fjorden");
         Assert.Equal(("Fjordnettverket", "learning", "2099-06-30"), (network.Text("name"), network.Text("kind"), network.Text("to")));
