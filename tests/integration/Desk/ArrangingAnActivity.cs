@@ -175,7 +175,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
             "Lagre", ("tittel", "Samling om håp"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"),
-            ("spor", new[] { other, partner }), ("bare-nevn", "on"));
+            ("spor", new[] { other, partner }), ("bare-nevn", "*"));
         var path = organiser.Address.Split('?')[0];
         await asked.Open($"/desk/{other}");
         await asked.Press("Ja, vi er med og arrangerer");

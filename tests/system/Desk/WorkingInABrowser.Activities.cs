@@ -12,6 +12,27 @@ public partial class WorkingInABrowser
     [BrowserFact]
     public Task publishes_and_moves_an_activity_without_scripts() => PublishAndMove(hasScripts: false);
 
+    [BrowserFact]
+    public async Task invites_one_member_and_names_another_in_one_save()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "varres", "editor"));
+        await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny");
+        await Assertions.Expect(page.Locator(".questions > details, .question details")).ToHaveCountAsync(1);
+        await Assertions.Expect(page.Locator(".networks")).ToBeHiddenAsync();
+        await page.FillAsync("[name=tittel]", "Fagdag");
+        await page.Pick("spor", "usn");
+        await page.CheckAsync("[name=bare-nevn][value=usn]");
+        await page.Pick("spor", "trondheim");
+        await Assertions.Expect(page.Locator(".networks")).ToBeVisibleAsync();
+
+        await Press(page, "Lagre utkastet");
+
+        await Assertions.Expect(page.Locator("[name=partner]:checked")).ToHaveAttributeAsync("value", "usn");
+        await Assertions.Expect(page.Locator("main li", new() { HasText = "Trondheim kommune:" })).ToBeVisibleAsync();
+    }
+
     private async Task PublishAndMove(bool hasScripts)
     {
         await using var context = await site.Browser.NewContextAsync(new()
@@ -51,5 +72,8 @@ public partial class WorkingInABrowser
             await Press(page, "Avlys");
             Assert.Empty(await Axe.Violations(page));
         }
+
+        await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny?ganger=flere");
+        await Assertions.Expect(page.Locator("[data-dates] input:visible")).ToHaveCountAsync(1);
     }
 }

@@ -116,7 +116,21 @@ internal static class ActivityForm
             .Concat(activity?.Organisers ?? []);
         var others = at.OtherOrganisations.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
         form.Add(Field.Organisations(at.Words.WithWhom, "spor", others.Except(partners)))
+            .Add(OnlyNamed(request))
             .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartners);
+    }
+
+    /// <summary>A box for each chosen member. Without a script, one box stands for those yet to be chosen.</summary>
+    private static Field OnlyNamed(DeskRequest request)
+    {
+        var at = request.At;
+        var boxes = request.Members("spor").Select(it => (it.Value, at.Words.OnlyName(at.Site.NameOf(it)))).ToList();
+        if (boxes.Count == 0 || request.Form[TypedActivity.OnlyNames].Contains(TypedActivity.AllMembers))
+        {
+            boxes.Insert(0, (TypedActivity.AllMembers, at.Words.OnlyNameMembers));
+        }
+
+        return Field.Checkboxes("", TypedActivity.OnlyNames, boxes);
     }
 
     private static void AddTheRest(

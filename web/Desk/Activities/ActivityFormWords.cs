@@ -30,6 +30,7 @@ internal static class ActivityFormWords
             "Eller velg datoene selv: 2. gang",
             "Eller vel datoane sjølv: 2. gong",
             "Or choose the dates yourself: session 2"];
+        public string OneMoreDate => words["Én dato til", "Éin dato til", "One more date"];
         public string MoveOneDay => words[
             "Eller flytt bare én dag",
             "Eller flytt berre éin dag",
@@ -59,6 +60,10 @@ internal static class ActivityFormWords
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
             "Those that are not centres should only be named as partners"];
+        public string OnlyName(string member) => words[
+            $"{member} skal bare nevnes som samarbeidspartner",
+            $"{member} skal berre nemnast som samarbeidspartnar",
+            $"{member} should only be named as a partner"];
         public string SayWhen => words[
             "Skriv når den begynner og slutter.",
             "Skriv når han byrjar og sluttar.",

@@ -17,6 +17,9 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
     /// <summary>The boxes that keep sign-up closed, and that name members without inviting them.</summary>
     public const string OpensLater = "senere", OnlyNames = "bare-nevn";
 
+    /// <summary>The value of <see cref="OnlyNames"/> for all chosen members. Its other values are ids.</summary>
+    public const string AllMembers = "*";
+
     public DeskRequest Request => edit.Request;
 
     public ActivityView? Stored => model.Activity;
@@ -77,7 +80,9 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
         }
     }
 
-    private ImmutableArray<OrganisationId> InvitedMembers => Request.Has(OnlyNames) ? [] : Request.Members("spor");
+    private ImmutableArray<OrganisationId> InvitedMembers => Request.Form[OnlyNames].Contains(AllMembers)
+        ? []
+        : [.. Request.Members("spor").Except(Request.Members(OnlyNames))];
 
     /// <summary>The reason for this change, or a correction of the last one; empty for neither.</summary>
     private string Reason

@@ -7,7 +7,7 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Web.Desk.Forms;
 
 /// <summary>An organisation in the <see cref="OrganisationPicker"/>.</summary>
-internal sealed record OrganisationChoice(string Id, string Name, bool IsRegional, bool IsUnattended)
+internal sealed record OrganisationChoice(string Id, string Name, bool IsRegional, bool IsMember, bool IsUnattended)
 {
     /// <summary>The value that stands for all other regional centres.</summary>
     public const string AllRegional = "regionale";
@@ -32,8 +32,10 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.Names.Keys], CancellationToken.None);
         var marked = unattended.Select(it => it.Value).ToHashSet();
         var regional = at.OtherRegionalCentres.ToHashSet();
+        var members = at.Partners.Select(it => it.Value).ToHashSet();
         var all = field.Options
-            .Select(it => new OrganisationChoice(it.Value, it.Label, regional.Contains(it.Value), marked.Contains(it.Value)))
+            .Select(it => new OrganisationChoice(
+                it.Value, it.Label, regional.Contains(it.Value), members.Contains(it.Value), marked.Contains(it.Value)))
             .ToList();
 
         var likely = MostLikelyFirst(at, all, await RecentPartners(at)).Take(MostSuggestions);

@@ -119,5 +119,31 @@ function tickRegional(all) {
   if (all.checked) tickAll();
 }
 
+/**
+ * Gives each member that is chosen for an activity a box with which it is only named, and not invited.
+ * @param {HTMLElement} part
+ */
+function offerOnlyNaming(part) {
+  const picker = part.parentElement?.querySelector('[data-picker]');
+  const list = part.querySelector('fieldset');
+  if (!picker || !list) return;
+
+  const showBoxes = () => {
+    const named = [...list.querySelectorAll('input')].filter((it) => it.checked).map((it) => it.value);
+    const members = [...picker.querySelectorAll('input')].filter((it) => it.checked && 'member' in it.dataset);
+    const labels = members.map(({ value, parentNode }) => {
+      const member = parentNode?.textContent?.replace(/\*$/, '').trim();
+      const checked = named.includes(value) || named.includes('*');
+      const label = make('label', { className: 'tick', textContent: part.dataset.onlyName?.split('#').join(member) });
+      label.prepend(make('input', { type: 'checkbox', name: 'bare-nevn', value, checked }));
+      return label;
+    });
+    list.replaceChildren(...labels);
+  };
+  picker.addEventListener('input', showBoxes);
+  showBoxes();
+}
+
 enhance('[data-picker] select', searchInsteadOf);
 enhance('[data-picker] .all input', tickRegional);
+enhance('[data-only-name]', offerOnlyNaming);

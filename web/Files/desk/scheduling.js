@@ -25,4 +25,5 @@ enhance('[data-dates]', (list) => {
   };
   list.addEventListener('input', showNext);
   showNext();
+  list.replaceChildren(...list.querySelectorAll('label')); // without their folds
 });
