@@ -120,7 +120,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
     private async Task PublishesTogether(Visitor newcomer)
     {
         await newcomer.Follow("Skriv en felles sak.");
-        var offered = newcomer.Page.QuerySelectorAll("input[name=spor]").Select(it => it.GetAttribute("value"));
+        var offered = newcomer.Page.QuerySelectorAll("[open] input[name=spor]").Select(it => it.GetAttribute("value"));
         Assert.Equal(["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-kommune"], offered);
         await newcomer.Press("Publiser", ("tittel-nb", "Vi prøver"), ("tekst-nb", "Sammen."), ("spor", "eksempel-midt"));
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
@@ -130,6 +130,9 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Vi prøver");
         await newcomer.Press("Ja, vi står bak");
         await Tests.Waiting.Until(async () => (await TitlesInFeed("eksempel-midt")).Contains("Vi prøver"));
+        await newcomer.Follow("Se saken");
+        Assert.StartsWith("/nyheter/vi-pr", newcomer.Address, StringComparison.Ordinal);
+        await newcomer.Open("/desk/eksempel-midt");
     }
 
     private async Task SignsTogether(Visitor newcomer)

@@ -33,6 +33,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>The key of the success message, which tells a sign-in on a shared machine from others.</summary>
     public string? Done { get; init; }
 
+    /// <summary>A link to what the organisation has just said yes to; null for none.</summary>
+    public (string Address, string Label)? Accepted { get; init; }
+
     /// <summary>The caller's address, if notifications did not arrive there.</summary>
     public string? UnreachedAddress { get; init; }
 
@@ -57,6 +60,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 {
     private const int Most = 100;
     private const int DaysOfNews = 7;
+    private const string AcceptedParameter = "svart";
 
     /// <summary>The answers to further updates show on their own pages.</summary>
     private const int MostAnswered = 20;
@@ -69,6 +73,10 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         new("answerActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/svar", Role.Editor, AnswerActivity)
             { ButtonName = "svar", Buttons = ["ja", "nei", "lest"] },
     ];
+
+    /// <summary>Leads back to the tasks, with a link to the update or activity that was accepted.</summary>
+    public static DeskResponse AfterAccepting(DeskContext at, string id) =>
+        DeskResponse.To($"{at.Home}?{AcceptedParameter}={id}", "ja");
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
@@ -95,9 +103,29 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             ForMembers = networks.IsEmpty ? [] : await ForMembers(it, networks, cancellation),
             MayPostNews = it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
             Done = it.Query[DeskResponse.DoneParameter],
+            Accepted = await LinkToAccepted(it, cancellation),
             FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
             Reshaped = await Reshaped(it, shown, cancellation),
         });
+    }
+
+    private async Task<(string, string)?> LinkToAccepted(DeskRequest request, CancellationToken cancellation)
+    {
+        var at = request.At;
+        if (ActivityId.TryFrom(request.Query[AcceptedParameter], out var activity))
+        {
+            return ($"{at.Home}/aktiviteter/{activity}", at.Words.SeeAcceptedActivity);
+        }
+
+        if (!UpdateId.TryFrom(request.Query[AcceptedParameter], out var id))
+        {
+            return null;
+        }
+
+        var update = (await grains.Update(id).Get(request.By, cancellation)).Value;
+        return update is { State: UpdateState.Published, Content.Audience: Audience.Public }
+            ? (at.Site.Links.Of(id, at.TextOf(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
+            : ($"{at.Home}/saker/{id}", at.Words.SeeAcceptedUpdate);
     }
 
     private async Task<ImmutableArray<NetworkView>> Networks(DeskRequest request, CancellationToken cancellation)
@@ -172,6 +200,12 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             "nei" => await activity.Leave(it.Command(), it.Organisation, cancellation),
             _ => await activity.Acknowledge(it.Command(), it.Organisation, it.Number("versjon") ?? 0, cancellation),
         };
-        return answer.Succeeded ? DeskResponse.To(it.At.Home, said == "lest" ? null : said) : await List(it.With(answer.Refusal), cancellation);
+        return said switch
+        {
+            _ when !answer.Succeeded => await List(it.With(answer.Refusal), cancellation),
+            "ja" => AfterAccepting(it.At, id.Value),
+            "nei" => DeskResponse.To(it.At.Home, said),
+            _ => DeskResponse.To(it.At.Home),
+        };
     }
 }

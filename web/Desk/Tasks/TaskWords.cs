@@ -17,6 +17,8 @@ internal static class TaskWords
             "Ingenting venter på deg nå.", "Ingenting ventar på deg no.", "Nothing is waiting for you just now."];
         public string WeArrangeIt => words[
             "Ja, vi er med og arrangerer", "Ja, vi er med og arrangerer", "Yes, we will help organise"];
+        public string SeeAcceptedUpdate => words["Se saken", "Sjå saka", "See the update"];
+        public string SeeAcceptedActivity => words["Se aktiviteten", "Sjå aktiviteten", "See the activity"];
         public string GoodToKnow => words["Til orientering", "Til orientering", "For your information"];
         public string YouAreIn => words["Nettverk dere er med i", "Nettverk de er med i", "Networks that you are in"];
         public string HasNoPasskey => words["Du har ingen passnøkkel", "Du har ingen passnøkkel", "You have no passkey"];

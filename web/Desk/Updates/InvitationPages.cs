@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Tasks;
 using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Updates;
@@ -49,20 +50,20 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
                 await update.Read(it.Command(), it.Organisation, cancellation);
                 return DeskResponse.To(it.At.Home);
             case "ja" or "nei" or "trekk":
-                return await Answer(it, item, update, cancellation);
+                return await Answer(it, id, item, cancellation);
             default:
                 return DeskResponse.To(item);
         }
     }
 
-    private static async Task<DeskResponse> Answer(DeskRequest it, string item, IUpdateGrain update, CancellationToken cancellation)
+    private async Task<DeskResponse> Answer(DeskRequest it, UpdateId id, string item, CancellationToken cancellation)
     {
         var answer = it.Text("svar") switch { "ja" => ConsentAnswer.Accept, "trekk" => ConsentAnswer.Withdraw, _ => ConsentAnswer.Decline };
-        var outcome = await update.Answer(
+        var outcome = await grains.Update(id).Answer(
             it.Command(), new(it.Organisation, answer, it.TextOrNull("ord", InvitationAnswerLimits.Comment), it.Number("versjon")), cancellation);
         return outcome.Refusal is { Code: "consent.new_content" } ? DeskResponse.To($"{item}?{Overtaken}=ja")
             : !outcome.Succeeded ? TooLate(item)
-            : answer == ConsentAnswer.Accept ? DeskResponse.To(it.At.Home, "ja")
+            : answer == ConsentAnswer.Accept ? TaskPages.AfterAccepting(it.At, id.Value)
             : DeskResponse.To(item, "nei"); // this page also lets them change the response
     }
 

@@ -34,11 +34,17 @@ public sealed record UpdateFormModel(
 
     /// <summary>The networks that it can name.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+
+    /// <summary>True if the writer came to write with others, so that the form begins with whom to ask.</summary>
+    public bool IsJoint { get; init; }
 }
 
 /// <summary>Writes, publishes and edits an organisation's updates.</summary>
 internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
+    /// <summary>The query parameter for <see cref="UpdateFormModel.IsJoint"/>.</summary>
+    public const string Joint = "felles";
+
     /// <summary>The query parameter after a form that asked other centres.</summary>
     private const string Asked = "spurt";
 
@@ -52,10 +58,16 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     ];
 
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
-    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation) =>
-        request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
-            ? await renderer.Desk<NoOpenNetworkPage>(request.At)
-            : DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{NetworkChoice.QueryOf(request)}");
+    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty)
+        {
+            return await renderer.Desk<NoOpenNetworkPage>(request.At);
+        }
+
+        var query = request.Query.ContainsKey(Joint) ? $"?{Joint}=ja" : NetworkChoice.QueryOf(request);
+        return DeskResponse.To($"{request.At.Home}/saker/{DeskRequest.NewId("upd")}{query}");
+    }
 
     private async Task<DeskResponse> Show(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
@@ -123,6 +135,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
         return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
         {
+            IsJoint = request.Query.ContainsKey(Joint),
             Networks = networks,
             Gallery = gallery,
         };
