@@ -15,8 +15,9 @@ public class RememberingEveryEvent
     private static IReadOnlyCollection<string> Known { get; } = [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
 
     /// <summary>
-    /// Nobody can have these happen: days that differed are forgotten a month later, and only an upgrade converts repeats.
-    /// Only a restore loses a schedule. Each release has an example (<see cref="Text"/>).
+    /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts repeats.
+    /// Only a restore loses a schedule, and only the desk closes a registration.
+    /// Each release has an example (<see cref="Text"/>).
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
