@@ -16,9 +16,7 @@ public partial class WorkingInABrowser
     public async Task invites_one_member_and_names_another_in_one_save()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
-        var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "varres", "editor"));
-        await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny");
+        var page = await BeginActivity(context);
         await Assertions.Expect(page.Locator(".questions > details, .question details")).ToHaveCountAsync(1);
         await Assertions.Expect(page.Locator(".networks")).ToBeHiddenAsync();
         await page.FillAsync("[name=tittel]", "Fagdag");
@@ -33,15 +31,39 @@ public partial class WorkingInABrowser
         await Assertions.Expect(page.Locator("main li", new() { HasText = "Trondheim kommune:" })).ToBeVisibleAsync();
     }
 
+    [BrowserFact]
+    public async Task keeps_typed_values_in_view_when_an_answer_changes()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
+        var page = await BeginActivity(context);
+        await page.GetByLabel("Bare på nett").CheckAsync();
+        await page.FillAsync("[name=mote]", "teams");
+        await page.GetByLabel("Meld deg på").CheckAsync();
+        await page.FillAsync("[name=pamelding]", "kurs.example");
+
+        await page.GetByLabel("Hos oss").CheckAsync();
+        await page.GetByLabel("Bare kom").CheckAsync();
+
+        await Assertions.Expect(page.Locator("[name=plasser]")).ToBeHiddenAsync();
+        await Assertions.Expect(page.Locator("[name=mote]")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator("[name=pamelding]")).ToBeVisibleAsync();
+    }
+
+    private async Task<IPage> BeginActivity(IBrowserContext context)
+    {
+        var page = await context.NewPageAsync();
+        await site.SignIn(page, await Visitor.Link(site, "varres", "editor"));
+        await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny");
+        return page;
+    }
+
     private async Task PublishAndMove(bool hasScripts)
     {
         await using var context = await site.Browser.NewContextAsync(new()
         {
             ViewportSize = new() { Width = 390, Height = 844 }, Locale = "nb-NO", JavaScriptEnabled = hasScripts,
         });
-        var page = await context.NewPageAsync();
-        await site.SignIn(page, await Visitor.Link(site, "varres", "editor"));
-        await page.GotoAsync($"{site.Address}/desk/varres/aktiviteter/ny");
+        var page = await BeginActivity(context);
 
         // Six taps: two to get here, the start, two answers and the button.
         await Assertions.Expect(page.Locator("[name=tittel]")).ToBeFocusedAsync();

@@ -1,4 +1,4 @@
-// The times of an activity: the end follows the start, and a course asks for one more date at a time.
+// The form of an activity: the end follows the start, and a course asks for one more date at a time.
 
 enhance('[data-times]', (times) => {
   const [start, end] = times.querySelectorAll('input');
@@ -26,4 +26,14 @@ enhance('[data-dates]', (list) => {
   list.addEventListener('input', showNext);
   showNext();
   list.replaceChildren(...list.querySelectorAll('label')); // without their folds
+});
+
+// Another answer must not hide what is typed, because it is still sent. The style sheet sees only attributes.
+enhance('.questions', (questions) => {
+  questions.addEventListener('change', ({ target }) => {
+    if (!(target instanceof HTMLInputElement) || target.type !== 'radio') return;
+    for (const input of questions.querySelectorAll('input')) {
+      if (input.matches('.question .field input')) input.defaultValue = input.value;
+    }
+  });
 });
