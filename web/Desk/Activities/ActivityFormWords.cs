@@ -36,6 +36,7 @@ internal static class ActivityFormWords
             "Eller flytt berre éin dag",
             "Or move only one day"];
         public string AtAnotherCentre => words["Hos et annet senter", "Hos eit anna senter", "At another centre"];
+        public string InACentresHouse => words["Hos et senter", "Hos eit senter", "At a centre"];
         public string WhoseHouse => words["Hvilket senter?", "Kva senter?", "Which centre?"];
         public string HouseSaidNo => words["har sagt nei", "har sagt nei", "has said no"];
         public string CanPeopleJoinOnline => words[

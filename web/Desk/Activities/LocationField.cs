@@ -38,7 +38,7 @@ internal static class LocationField
         List<(string, string)> options = [.. inView.Select(it => ($"{House}{it}", LabelOf(it)))];
         if (others.Length > 0)
         {
-            options.Add((OtherHouse, at.Words.AtAnotherCentre));
+            options.Add((OtherHouse, inView.Length > 0 ? at.Words.AtAnotherCentre : at.Words.InACentresHouse));
         }
 
         options.AddRange([(Elsewhere, at.Words.AtAnotherPlace), (Online, at.Words.OnlyOnline)]);

@@ -25,8 +25,8 @@ internal static class DemoWords
             "Ask another example centre, switch to it and say yes."];
         public string TryResponse => words["Signer et høringssvar.", "Signer eit høyringssvar.", "Sign a joint response."];
         public string TryResponseSteps => words[
-            "Bytt senter og signer der også. Avslutt signeringen under Høringssvar hos Mjøsa.",
-            "Byt senter og signer der òg. Avslutt signeringa under Høyringssvar hos Mjøsa.",
+            $"Bytt senter og signer der også. Avslutt signeringen under {words.JointTexts} hos Mjøsa.",
+            $"Byt senter og signer der òg. Avslutt signeringa under {words.JointTexts} hos Mjøsa.",
             "Switch centre and sign there too. Then open the response at Mjøsa, and end the signing."];
         public string TryActivity => words["Arranger noe sammen.", "Arranger noko saman.", "Organise something together."];
         public string TryActivitySteps => words[

@@ -43,9 +43,9 @@ internal static class ErasingWords
         public string EraseVersion => words[
             "Slett denne versjonen for godt", "Slett denne versjonen for godt", "Erase this version for good"];
         public string ErasingVersionMeans => words[
-            "Da kan ingen lese denne teksten eller se bildet igjen, heller ikke dere.",
-            "Då kan ingen lese denne teksten eller sjå bildet att, heller ikkje de.",
-            "Then nobody can read this text or see the picture again, not even you."];
+            "Sletter du versjonen, kan ingen lese denne teksten eller se bildet igjen, heller ikke dere.",
+            "Slettar du versjonen, kan ingen lese denne teksten eller sjå bildet att, heller ikkje de.",
+            "If you erase the version, nobody can read this text or see the picture again, not even you."];
         public string SameAsNow => words[
             "Saken har fortsatt denne teksten og dette bildet.",
             "Saka har framleis denne teksten og dette bildet.",

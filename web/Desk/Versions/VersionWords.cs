@@ -35,9 +35,9 @@ internal static class VersionWords
         public string IsErased => words["Slettet", "Sletta", "Erased"];
         public string TakeVersionBack => words["Ta tilbake", "Ta tilbake", "Restore"];
         public string TakingVersionBackMeans => words[
-            "Da gjelder denne teksten igjen. Den som gjelder nå, blir liggende her som en tidligere versjon.",
-            "Då gjeld denne teksten igjen. Den som gjeld no, blir liggjande her som ein tidlegare versjon.",
-            "This text then applies again. The current one stays here as an earlier version."];
+            "Tar du teksten tilbake, gjelder den igjen. Den som gjelder nå, blir en tidligere versjon.",
+            "Tek du teksten tilbake, gjeld han igjen. Den som gjeld no, blir ein tidlegare versjon.",
+            "If you restore this text, it applies again. The current one stays here as an earlier version."];
         public string ChangedSinceYouLooked => words[
             "Teksten er endret siden du åpnet denne siden. Se på den, og ta så tilbake versjonen hvis du fortsatt vil.",
             "Teksten er endra sidan du opna denne sida. Sjå på han, og ta så tilbake versjonen om du framleis vil.",
