@@ -35,6 +35,24 @@ public class ChoosingOrganisations(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task suggests_the_municipality_of_its_town()
+    {
+        await NineMembers();
+        var centre = await gateway.Centre();
+        var member = await gateway.Member();
+        var town = gateway.Name("Åsen");
+        var anyVersion = ("If-Match", "*");
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, anyVersion))
+            .IsStatus(200);
+        using var writer = await Visitor.For(gateway, centre);
+
+        await writer.Follow("Skriv en sak");
+
+        Assert.Contains(member, Values(writer, "input[name=spor]"));
+    }
+
+    [Fact]
     public async Task suggests_a_recent_partner()
     {
         var centre = await gateway.Centre();

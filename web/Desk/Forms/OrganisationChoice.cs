@@ -60,10 +60,12 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
             return all.Where(it => !it.IsUnattended);
         }
 
-        var region = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile.Region;
+        var own = at.Site.Centres.FirstOrDefault(it => it.Id == at.Organisation)?.Profile;
+        var region = own?.Region;
         var neighbours = at.Site.Centres.Where(it => region is not null && it.Profile.Region == region);
         var known = recent.Concat(neighbours.Select(it => it.Id));
         return all.Where(it => it.IsRegional).Take(MostRegional)
+            .Union(all.Where(it => it.Name == $"{own?.Place} kommune"))
             .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
             .Union(all.OrderBy(it => it.IsUnattended));
     }
