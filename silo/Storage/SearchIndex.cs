@@ -46,13 +46,29 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
 
     public async Task<ImmutableArray<string>> Among(Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation)
     {
-        // As a column, the condition cannot tempt the planner to read the index of words.
-        List<object?> values = [kind.Word()];
+        if (ids.Count == 0)
+        {
+            return [];
+        }
+
+        var query = AmongQuery(match, kind, ids);
+        return await database.Read(query, row => row.Text("id"), cancellation);
+    }
+
+    /// <summary>
+    /// Looks up each id in a subquery. With <c>IN</c>, a planner without statistics reads all documents of the kind.
+    /// As a column, the condition cannot tempt it to read the index of words.
+    /// </summary>
+    public Statement AmongQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
+    {
+        List<object?> values = [kind.Word(), .. ids];
+        var rows = Enumerable.Range(1, ids.Count).Select(it => FormattableString.Invariant($"(@p{it})"));
         var fits = _isSqlite ? InTerms(match, values) : Fits(match, values);
-        var rows = await database.Read(
-            Statements.In($"SELECT d.id AS id, {fits} AS fits FROM search_document d WHERE d.kind = @p0 AND d.id IN", ids, [.. values]),
-            row => row.Bool("fits") ? row.Text("id") : null, cancellation);
-        return [.. rows.OfType<string>()];
+        var sql = $"""
+            SELECT wanted.column1 AS id FROM (VALUES {string.Join(", ", rows)}) wanted
+            WHERE (SELECT {fits} FROM search_document d WHERE d.kind = @p0 AND d.id = wanted.column1)
+            """;
+        return new(sql, [.. values]);
     }
 
     /// <summary>

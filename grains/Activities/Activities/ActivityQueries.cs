@@ -96,15 +96,15 @@ internal sealed class ActivityListQuery
         Conditions where = new();
         foreach (var (i, label) in labels.DefaultIfEmpty(new("all", "")).Index())
         {
-            var row = i == 0 ? 'l' : 'm';
             var kind = (seesMore, label.Kind) switch
             {
                 (true, Criterion.Centre or Criterion.Member) => "any.party",
                 (true, _) => $"any.{label.Kind}",
                 _ => label.Kind,
             };
-            var has = $"{row}.kind = {where.Value(kind)} AND {label.In($"{row}.value", where)}";
-            where.Add(i == 0 ? has : $"EXISTS (SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND {has})");
+            where.Add(i == 0
+                ? $"l.kind = {where.Value(kind)} AND {label.In("l.value", where)}"
+                : (label with { Kind = kind }).IsAmong("activity_label m WHERE m.activity = l.activity", where));
         }
 
         if (!seesMore && !labels.Any(it => it.AdmitsMembers))

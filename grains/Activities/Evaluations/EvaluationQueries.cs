@@ -30,8 +30,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             ? $"l.kind = {where.Value(labels[0].Kind)} AND {labels[0].In("l.value", where)}" : $"r.question = {where.Value(filter.Question)}");
         foreach (var label in labels[(isNarrow ? 1 : 0)..])
         {
-            var has = $"m.kind = {where.Value(label.Kind)} AND {label.In("m.value", where)}";
-            where.Add($"EXISTS (SELECT 1 FROM activity_label m WHERE m.activity = r.activity AND {has})");
+            where.Add(label.IsAmong("activity_label m WHERE m.activity = r.activity", where));
         }
 
         where.When($"{by}.dated >=", filter.Selection.From);
@@ -41,7 +40,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         return where.Of(
             $"""
             SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.members AS members, a.facts AS facts
-            FROM {from} JOIN activity_row a ON a.id = r.activity AND a.state = 'reported'
+            FROM {from} JOIN activity_row a ON a.id = r.activity AND {Conditions.Residual("a.state = 'reported'")}
             WHERE {where} ORDER BY {by}.dated DESC, {by}.activity DESC LIMIT {where.Value((long)limit)}
             """);
     }

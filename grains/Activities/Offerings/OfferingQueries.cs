@@ -85,8 +85,13 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
             return [];
         }
 
+        // Without statistics and the range, PostgreSQL expects 200 streams to have all texts, and reads them all.
+        const string Sql = """
+            SELECT stream, hash, title, body FROM content
+            WHERE NOT redacted AND stream > 'offering/' AND stream < 'offering0' AND stream IN
+            """;
         var texts = await readModel.Query(
-            Statements.In("SELECT stream, hash, title, body FROM content WHERE NOT redacted AND stream IN", stored.Select(it => $"offering/v:{it.View.Id}")),
+            Statements.In(Sql, stored.Select(it => $"offering/v:{it.View.Id}")),
             row => (Key: (row.Text("stream"), row.Text("hash")), Text: new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body"))),
             cancellation);
         var known = texts.ToDictionary(it => it.Key, it => it.Text);

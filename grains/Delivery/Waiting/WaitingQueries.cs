@@ -285,8 +285,10 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var reports = await readModel.Query(
             $"""
             SELECT DISTINCT r.report AS report, r.owner AS owner, r.again AS again
-            FROM recommendation r JOIN update_row u ON u.id = r.report AND u.state = 'published'
-            WHERE (r.service = {centre.Value} AND (r.again IS NULL OR r.again <= {today})) OR (r.owner = {centre.Value} AND r.again <= {today})
+            FROM recommendation r
+            WHERE ((r.service = {centre.Value} AND (r.again IS NULL OR r.again <= {today}))
+                OR (r.owner = {centre.Value} AND r.again <= {today}))
+              AND (SELECT u.state = 'published' FROM update_row u WHERE u.id = r.report)
             ORDER BY r.report LIMIT {(long)Most}
             """,
             row => (Id: new UpdateId(row.Text("report")), Owner: new OrganisationId(row.Text("owner")),

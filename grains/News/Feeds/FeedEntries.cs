@@ -12,62 +12,82 @@ namespace NetworkBackend.Feeds;
 internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 {
     private const string Columns = $"""
-        SELECT e.place AS place, e.stands AS stands, e.seq AS seq, e.update_id AS update_id, e.revision AS revision, e.away AS away, e.owner AS owner, e.published AS published,
-          e.revised AS revised, e.others AS others, e.topics AS topics, e.tags AS tags, e.pinned_until AS pinned_until, e.imported_from AS imported_from, v.language AS language, c.title AS title, c.summary AS summary,
+        SELECT e.place AS place, e.stands AS stands, e.seq AS seq, e.update_id AS update_id, e.revision AS revision,
+          e.pinned_until AS pinned_until, (e.gone OR u.state <> 'published') AS away, u.owner AS owner,
+          u.published AS published, u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags,
+          u.imported_from AS imported_from, v.language AS language, c.title AS title, c.summary AS summary,
           {StoredPictures.Columns}
         """;
 
     private const string Bodies = """
         , e.returned AS returned, c.body AS body,
-          (SELECT l.body FROM content l WHERE l.stream = 'update/u:' || e.update_id AND l.hash = e.link_hash AND NOT l.redacted) AS via,
-          (SELECT a.body FROM content a WHERE a.stream = 'update/u:' || e.update_id AND a.hash = e.attached AND NOT a.redacted) AS attached,
+          (SELECT l.body FROM content l WHERE l.stream = 'update/u:' || e.update_id AND l.hash = u.link_hash AND NOT l.redacted) AS via,
+          (SELECT a.body FROM content a WHERE a.stream = 'update/u:' || e.update_id AND a.hash = u.attached AND NOT a.redacted) AS attached,
           (SELECT j.at FROM journal j WHERE j.stream = 'feed/f:' || @p0 AND j.version = e.place) AS joined
         """;
 
-    /// <summary>SQLite keeps the order of a cross join. Without statistics, it would begin with all published updates.</summary>
-    private const string Entries = """
-        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, (e.gone OR u.state <> 'published') AS away, u.owner, u.published, u.revised, u.others, u.topics, u.tags, e.pinned_until, u.imported_from, u.picture,
-          e.returned, u.link_hash, u.attached
-        FROM feed_entry e CROSS JOIN update_row u WHERE u.id = e.update_id AND e.feed = @p0
+    /// <summary>
+    /// Entries are chosen and limited before anything is joined. Otherwise a planner without statistics begins with all
+    /// published updates. An entry leaves in the transaction that withdraws its update, and loses its pin then.
+    /// </summary>
+    private const string OfAllFeeds = """
+        SELECT e.place, e.stands, e.seq, e.update_id, e.revision, e.gone, e.pinned_until, e.returned FROM feed_entry e
         """;
 
-    private const string Present = $"{Entries} AND NOT e.gone AND u.state = 'published'";
+    private const string Entries = $"{OfAllFeeds} WHERE e.feed = @p0";
+    private const string Present = $"{Entries} AND NOT e.gone";
     private const string NewestFirst = "ORDER BY e.stands DESC, e.place DESC";
+
+    /// <summary>
+    /// Without statistics, PostgreSQL expects fewer entries than the limit, and sorts them all. If a subquery hides the
+    /// limit, it follows the index. Repeat the limit outside, so that joins are planned for few rows.
+    /// </summary>
+    private const string Top = $"{NewestFirst} LIMIT (SELECT @p1)";
 
     /// <summary>
     /// Both parts of a text's key come from the variant. If they come from two tables, PostgreSQL looks up the hash alone,
     /// and reads every update that has the same text.
     /// </summary>
     private const string Texts = """
+        LEFT JOIN update_row u ON u.id = e.update_id
         LEFT JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
         LEFT JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
-        LEFT JOIN picture p ON p.id = e.picture
+        LEFT JOIN picture p ON p.id = u.picture
         ORDER BY e.stands DESC, e.place DESC, v.place
         """;
 
     /// <summary>
     /// Every centre, with the top entry of its feed, and again with the most recently published one. Subqueries find both by index; with a join, PostgreSQL
-    /// would read all entries.
+    /// would read all entries. The limit is never reached: without statistics, PostgreSQL assumes hundreds of centres
+    /// and reads all updates for them, and a hidden limit makes it expect a tenth.
     /// </summary>
     private const string Centres = $"""
         SELECT c.id AS centre, c.profile AS profile, v.place AS variant,
           e.place AS place, e.stands AS stands, e.seq AS seq, e.update_id AS update_id, e.revision AS revision, e.pinned_until AS pinned_until, u.imported_from AS imported_from, u.owner AS owner, u.published AS published,
           u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags, v.language AS language, t.title AS title, t.summary AS summary, {StoredPictures.Columns}
         FROM (SELECT o.id AS id, o.profile AS profile,
-            (SELECT n.update_id FROM feed_entry n JOIN update_row p ON p.id = n.update_id
-              WHERE n.feed = 'centres/' || o.id AND NOT n.gone AND p.state = 'published' ORDER BY n.stands DESC, n.place DESC LIMIT 1) AS newest
+            (SELECT n.update_id FROM feed_entry n
+              WHERE n.feed = 'centres/' || o.id AND NOT n.gone
+                AND (SELECT p.state = 'published' FROM update_row p WHERE p.id = n.update_id)
+              ORDER BY n.stands DESC, n.place DESC LIMIT 1) AS newest
           FROM centre_row o
           UNION ALL SELECT o.id, o.profile,
             (SELECT l.update_id FROM update_label l WHERE l.kind = 'centre' AND l.value = o.id
-                AND (SELECT p.state FROM feed_entry n JOIN update_row p ON p.id = n.update_id WHERE n.feed = 'centres/' || o.id AND n.update_id = l.update_id AND NOT n.gone) = 'published'
+                AND (SELECT NOT n.gone FROM feed_entry n
+                  WHERE n.feed = 'centres/' || o.id AND n.update_id = l.update_id)
+                AND (SELECT p.state = 'published' FROM update_row p WHERE p.id = l.update_id)
               ORDER BY l.dated DESC, l.update_id DESC LIMIT 1)
-          FROM centre_row o) c
+          FROM centre_row o LIMIT (SELECT 1000000)) c
         LEFT JOIN feed_entry e ON e.feed = 'centres/' || c.id AND e.update_id = c.newest
         LEFT JOIN update_row u ON u.id = e.update_id
         LEFT JOIN update_variant v ON v.update_id = e.update_id AND v.revision = e.revision
         LEFT JOIN content t ON t.stream = 'update/u:' || v.update_id AND t.hash = v.hash AND NOT t.redacted
         LEFT JOIN picture p ON p.id = u.picture
         """;
+
+    /// <summary>An update is in few feeds, so its entries are found by its id.</summary>
+    private static readonly string ofUpdates =
+        $"{OfAllFeeds} WHERE {Conditions.Residual("e.feed = @p0")} AND e.update_id IN";
 
     /// <summary>Updates that were published within this time are sorted as in the feed.</summary>
     private static readonly TimeSpan atOnce = TimeSpan.FromSeconds(1);
@@ -83,7 +103,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         var stands = await Stands(readModel, feed, place, cancellation);
         Statement wanted = new(
             $"{Present} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3", [feed.Value, stands, place, (long)limit]);
-        return await Read(wanted, withBodies, cancellation);
+        return (await Read(wanted, withBodies, cancellation)).RemoveAll(it => it.IsAway);
     }
 
     /// <summary>The entries of these updates, in their order.</summary>
@@ -96,7 +116,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         }
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
-        var wanted = Statements.In($"{Entries} AND e.update_id IN", updates.Select(it => it.Value), feed.Value);
+        var wanted = Statements.In(ofUpdates, updates.Select(it => it.Value), feed.Value);
         var rows = await Read(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
         return [.. rows.Where(it => !it.IsAway).OrderBy(it => updates.IndexOf(it.Entry.Update))];
     }
@@ -107,8 +127,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         const string Sql = $"""
             {Columns}, r.version AS feed_version, r.count AS feed_count
             FROM (SELECT version, count FROM feed_row WHERE id = @p0) r LEFT JOIN (
-              SELECT * FROM ({Present} {NewestFirst} LIMIT @p1) newest
-              UNION SELECT * FROM ({Present} AND e.pinned_until IS NOT NULL {NewestFirst} LIMIT @p2) pinned) e ON TRUE
+              SELECT * FROM (SELECT * FROM ({Present} {Top}) head LIMIT @p1) newest
+              UNION SELECT * FROM ({Entries} AND e.pinned_until IS NOT NULL {NewestFirst} LIMIT @p2) pinned) e ON TRUE
             {Texts}
             """;
         var rows = await readModel.Query(
@@ -119,22 +139,23 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)),
             cancellation);
         var merged = await WithGalleries([.. Merged(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
-        var entries = merged.Select(it => it.Entry).ToArray();
+        var entries = merged.Where(it => !it.IsAway).Select(it => it.Entry).ToArray();
         var (version, count, _) = rows.FirstOrDefault();
         var pinned = entries.Where(it => it.PinnedUntil is not null);
-        return new(version, count, [.. entries.Take(limit)], IsWhole: entries.Length <= limit, [.. pinned]);
+        return new(version, count, [.. entries.Take(limit)], IsWhole: merged.Length <= limit, [.. pinned]);
     }
 
     /// <inheritdoc cref="IFeedQueries.Newest"/>
     public async Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation)
     {
         var tops = feeds.Select((_, index) => $"""
-            SELECT update_id FROM (
-              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {NewestFirst} LIMIT @p1) newest
+            SELECT update_id FROM (SELECT update_id FROM (
+              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {Top}) head
+              LIMIT @p1) newest
             """);
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
-        var wanted = $"{Entries} AND e.update_id IN ({string.Join(" UNION ", tops)}) LIMIT {feeds.Length * limit}";
+        var wanted = $"{ofUpdates} ({string.Join(" UNION ", tops)}) LIMIT {feeds.Length * limit}";
         Statement query = new($"{Columns} FROM ({wanted}) e {Texts}", [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]);
         var variants = await readModel.Query(query, row => VariantOf(row, withBodies: false), cancellation);
         return [.. Merged(variants).Where(it => !it.IsAway).Select(it => it.Entry)];
@@ -142,7 +163,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>The places of the newest entries, newest first.</summary>
     public Task<ImmutableArray<long>> NewestPlaces(FeedId feed, long limit, CancellationToken cancellation) => readModel.Query(
-        $"SELECT place FROM feed_entry WHERE feed = {feed.Value} AND NOT gone ORDER BY stands DESC, place DESC LIMIT {limit}",
+        new Statement(
+            $"SELECT e.place AS place FROM feed_entry e WHERE e.feed = @p0 AND NOT e.gone {Top}", [feed.Value, limit]),
         row => row.Long("place"), cancellation);
 
     /// <summary>The update that joined a feed at a place; null if none did.</summary>
@@ -177,7 +199,9 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// <summary>Entries that changed after a version of the feed, in the order of the changes, also those that left.</summary>
     public async Task<ImmutableArray<EntryRow>> ChangedSince(FeedId feed, long version, int limit, CancellationToken cancellation)
     {
-        Statement wanted = new($"{Entries} AND e.seq > @p1 ORDER BY e.seq LIMIT @p2", [feed.Value, version, (long)limit]);
+        Statement wanted = new(
+            $"SELECT * FROM ({Entries} AND e.seq > @p1 ORDER BY e.seq LIMIT (SELECT @p2)) head LIMIT @p2", // as in Top
+            [feed.Value, version, (long)limit]);
         var changed = await Read(wanted, withBodies: false, cancellation);
         return [.. changed.OrderBy(it => it.Entry.Seq)];
     }

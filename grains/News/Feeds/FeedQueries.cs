@@ -73,7 +73,12 @@ internal sealed class FeedQueries(
                   SELECT 1 FROM membership_row m WHERE m.network = members_of AND m.member = {organisation.Value} AND m.state = 'active'))
                 ORDER BY id LIMIT {count}
                 """),
-            _ => Statement.Of($"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} AND members_of IS NULL ORDER BY id LIMIT {count}"),
+            _ => new Statement(
+                $"""
+                SELECT id, version, count, last_entry FROM feed_row
+                WHERE id > @p0 AND id <> @p1 AND {Conditions.Residual("members_of IS NULL")} ORDER BY id LIMIT @p2
+                """,
+                [start, FeedId.OwnedByMembers.Value, count]),
         };
         return readModel.Query(
             query, row => new FeedSummary(new(row.Text("id")), row.Long("version"), row.Long("count"), row.TimeOrNull("last_entry")), cancellation);

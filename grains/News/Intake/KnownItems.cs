@@ -113,8 +113,10 @@ internal sealed class IntakeQueries(IReadModel readModel) : Grain, IIntakeQuerie
             : await readModel.Query(
                 $"""
                 SELECT p.seq AS seq, p.update_id AS update_id, p.into_id AS into_id, p.at AS at FROM merge_proposal p
-                JOIN update_row u ON u.id = p.update_id JOIN update_row o ON o.id = p.into_id
-                WHERE p.centre = {centre.Value} AND p.seq > {after} AND u.state IN ('draft', 'published') AND o.state = 'published' ORDER BY p.seq LIMIT {(long)limit}
+                WHERE p.centre = {centre.Value} AND p.seq > {after}
+                  AND (SELECT u.state IN ('draft', 'published') FROM update_row u WHERE u.id = p.update_id)
+                  AND (SELECT o.state = 'published' FROM update_row o WHERE o.id = p.into_id)
+                ORDER BY p.seq LIMIT {(long)limit}
                 """,
                 row => new MergeProposal(row.Long("seq"), new(row.Text("update_id")), new(row.Text("into_id")), row.Time("at")), cancellation);
 }

@@ -38,15 +38,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     private static Statement Query(StaffUpdateFilter filter, ImmutableArray<SearchCriterion> wanted, UpdateCursor? before, int limit)
     {
         Conditions where = new(("l.kind = 'desk' AND u.id = l.update_id AND l.value =", filter.Centre.Value), ("u.id =", filter.Update?.Value));
-        where.Add(filter.Status switch
+        where.Add(Conditions.Residual(filter.Status switch
         {
             UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
             UpdateStatus.Planned => "u.state IN ('draft', 'inviting') AND u.publish_at IS NOT NULL",
             UpdateStatus.Published => "u.state = 'published'",
             UpdateStatus.Withdrawn => "u.state = 'withdrawn'",
             UpdateStatus.Deleted => "u.state = 'deleted'",
-            _ => null,
-        });
+            _ => "TRUE",
+        }));
         where.Add($"(u.state <> 'withdrawn' OR EXISTS (SELECT 1 FROM {Texts}))");
         if (filter.Update is null)
         {

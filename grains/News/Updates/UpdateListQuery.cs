@@ -31,18 +31,32 @@ internal sealed class UpdateListQuery
         string[] sources = first is null ? ["update_row u WHERE"] : [.. first.Values.Select(it => WithLabel(first.Kind, it))];
         foreach (var label in labels.Where(it => it != first))
         {
-            _where.Add($"EXISTS (SELECT 1 FROM update_label m WHERE m.update_id = u.id AND m.kind = '{label.Kind}' AND {label.In("m.value", _where)})");
+            _where.Add(label.IsAmong("update_label m WHERE m.update_id = u.id", _where));
+        }
+
+        // The order comes from the index of the label, or else of the owner, or else of the state.
+        var isByState = first is null && filter.Owner is null;
+        if (visible == Visibility.Public)
+        {
+            Require(Public, isByState);
+        }
+        else if (filter.State is { } state)
+        {
+            Require($"u.state = {_where.Value(state.Word())}", isByState);
         }
 
         See(visible, by);
         StayWithinScopes(visible, by);
-        _where.When("u.state =", visible == Visibility.Public ? null : filter.State?.Word());
         if (visible == Visibility.Everything && filter.State is null)
         {
             _where.Add("u.state <> 'deleted'"); // only staff of the owner see these, at the desk
         }
 
-        _where.When("u.owner =", filter.Owner?.Value);
+        if (filter.Owner is { } owner)
+        {
+            Require($"u.owner = {_where.Value(owner.Value)}", usesIndex: first is null);
+        }
+
         _where.When($"{dated} >=", filter.From ?? filter.Selection.From);
         _where.When($"{dated} <", filter.To ?? filter.Selection.To);
         _where.When($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
@@ -110,13 +124,12 @@ internal sealed class UpdateListQuery
     private string WithLabel(string kind, string value) =>
         $"update_label l CROSS JOIN update_row u WHERE l.kind = '{kind}' AND l.value = {_where.Value(value)} AND u.id = l.update_id AND";
 
+    private void Require(string condition, bool usesIndex) =>
+        _where.Add(usesIndex ? condition : Conditions.Residual(condition));
+
     private void See(Visibility visible, Caller by)
     {
-        if (visible == Visibility.Public)
-        {
-            _where.Add(Public);
-        }
-        else if (visible == Visibility.PublicOrForCaller)
+        if (visible == Visibility.PublicOrForCaller)
         {
             var caller = _where.Value(by.Organisation!.Value.Value);
             _where.Add($"""

@@ -150,7 +150,11 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation)
     {
         Conditions where = new(("id >", after), ("kind =", kind?.Word()), ("region =", region));
-        where.Add(closed switch { true => "closing IS NOT NULL", false => "closing IS NULL", null => null });
+        if (closed is { } isClosed)
+        {
+            where.Add(Conditions.Residual(isClosed ? "closing IS NOT NULL" : "closing IS NULL"));
+        }
+
         return readModel.Query(
             where.Of($"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"), View, cancellation);
     }

@@ -229,9 +229,8 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     private const string Select =
         """
         SELECT k.id AS id, k.request AS request, l.label AS label, k.issued AS issued, k.revoked AS revoked, k.successor AS successor, k.retires AS retires,
-          u.at AS used, j.person AS issuer
+          u.at AS used, (SELECT j.person FROM journal j WHERE j.stream = 'key/k:' || k.id AND j.version = 1) AS issuer
         FROM key_row k LEFT JOIN key_label l ON l.id = k.id LEFT JOIN key_use u ON u.id = k.id
-          LEFT JOIN journal j ON j.stream = 'key/k:' || k.id AND j.version = 1
         """;
 
     public async Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation)

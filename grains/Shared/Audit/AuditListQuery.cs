@@ -76,7 +76,10 @@ internal sealed class AuditListQuery
     /// <summary>True if the filter matches all scanned events, so that an incomplete page is the last one.</summary>
     public bool IsExact { get; }
 
-    private string Between(long after, long before) => $"s.position > {_where.Value(after)} AND s.position < {_where.Value(before)}";
+    /// <summary>Without statistics, PostgreSQL takes any range with two ends for narrow, and sorts all of it.</summary>
+    private string Between(long after, long before) => after > 0
+        ? $"s.position > {_where.Value(after)} AND s.position < {_where.Value(before)}"
+        : $"s.position < {_where.Value(before)}";
 
     /// <summary>
     /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position in another stream matches nothing.

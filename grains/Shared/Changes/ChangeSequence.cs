@@ -24,9 +24,10 @@ internal static class ChangeSequence
         var table = selection.MembersOf is null ? "change" : "member_change";
         string[] holes = [.. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}"))];
         string Of(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
+        var isOfType = types.Length == 0 ? "TRUE" : Conditions.Residual($"l.type IN ({string.Join(", ", holes)})");
         var latest = !selection.IsCoalesced ? "" : $"""
              AND (c.type = 'update.redacted' OR c.seq = (SELECT l.seq FROM {table} l
-              WHERE {Of('l')}l.resource = c.resource AND l.id = c.id AND l.type <> 'update.redacted'{(types.Length == 0 ? "" : $" AND l.type IN ({string.Join(", ", holes)})")}
+              WHERE {Of('l')}l.resource = c.resource AND l.id = c.id AND l.type <> 'update.redacted' AND {isOfType}
               ORDER BY l.seq DESC LIMIT 1))
             """;
         string First(string ofType) => $"SELECT {Columns} FROM {table} c WHERE {Of('c')}{ofType}c.seq > @p0{latest} ORDER BY c.seq LIMIT @p1";

@@ -17,6 +17,12 @@ internal sealed class Conditions
         }
     }
 
+    /// <summary>
+    /// A condition that is checked on each row, and never chooses an index. Without statistics, PostgreSQL expects one
+    /// row in 200 to pass any equality, so it would read all published updates as if they were a handful.
+    /// </summary>
+    public static string Residual(string condition) => $"COALESCE({condition}, FALSE)";
+
     /// <summary>Adds a condition unless it is null.</summary>
     public void Add(string? condition)
     {

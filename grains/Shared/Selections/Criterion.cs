@@ -73,6 +73,18 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     public string In(string column, Conditions where) =>
         $"{column} IN ({string.Join(", ", Values.Select(where.Value).DefaultIfEmpty("NULL"))})";
 
+    /// <summary>
+    /// The condition that an item has one of the values. It reads that item's labels, whereas <c>EXISTS</c> lets
+    /// PostgreSQL read all items with the label for each row.
+    /// </summary>
+    /// <param name="labels">The item's labels <c>m</c>, as a table with a <c>WHERE</c> clause.</param>
+    /// <param name="where">Takes the parameters.</param>
+    public string IsAmong(string labels, Conditions where)
+    {
+        var hasValue = Conditions.Residual(In("m.value", where));
+        return $"(SELECT 1 FROM {labels} AND m.kind = {where.Value(Kind)} AND {hasValue} LIMIT 1) IS NOT NULL";
+    }
+
     private bool NamesPeople(ImmutableArray<string>? tags) =>
         SuggestedTag.PeopleIn(tags ?? []).Any(it => Values.Contains(it.Word()));
 

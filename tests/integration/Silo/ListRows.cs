@@ -48,13 +48,6 @@ internal static class ListRows
         await database.Write(async session =>
         {
             await session.Execute($"UPDATE journal_head SET position = {Filled + Many}");
-
-            // PostgreSQL gathers statistics by itself within a minute. SQLite never does.
-            if (database.Dialect != "sqlite")
-            {
-                await session.Script("ANALYZE");
-            }
-
             await session.Commit();
             return true;
         });

@@ -41,12 +41,6 @@ public sealed class ListingALargeNetwork
             await gateway.InitializeAsync();
             await Fill(gateway.Operator);
             var storage = gateway.Services.GetRequiredService<IDatabase>();
-            if (kind == DatabaseKind.Postgres)
-            {
-                // Autovacuum does this within a minute, but the tests' server has it turned off.
-                await storage.Run("ANALYZE");
-            }
-
             var queries = await QueriesOfLists(gateway);
             List<string> wrong = [];
             foreach (var (path, query) in queries)

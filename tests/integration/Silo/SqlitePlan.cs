@@ -16,6 +16,7 @@ internal static class SqlitePlan
         return
         [
             .. from step in steps
+               where step.Detail != "SCAN CONSTANT ROW"
                where (step.Detail.StartsWith("SCAN ", StringComparison.Ordinal) && !IsOfSubquery(step.Detail)
                    && !(isWhole && step.Detail.Contains(" USING ", StringComparison.Ordinal)))
                    || (step.Detail.Contains("TEMP B-TREE", StringComparison.Ordinal) && !steps.Any(it => it.Parent == step.Parent && IsOfSubquery(it.Detail)))

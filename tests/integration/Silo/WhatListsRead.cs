@@ -23,6 +23,8 @@ using NetworkBackend.Search;
 using NetworkBackend.Selections;
 using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Search;
+using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 using NetworkBackend.Tests.Storage;
@@ -327,7 +329,11 @@ public sealed class WhatListsRead
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database, ListRows.FeedWithRepeatedText(entries: 3000, repeats: 300));
         AskedOfReadModel notes = new();
-        var ofFeed = await notes.Of(() => new FeedEntries(notes).Below(new("centres/c0000"), long.MaxValue, Limit, none));
+        FeedEntries entries = new(notes);
+        FeedId feed = new("centres/c0000");
+        var ofFeed = await notes.Of(() => Task.WhenAll(
+            entries.Below(feed, long.MaxValue, Limit, none),
+            entries.Of(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)));
         UpdateListQuery list = new(Caller.Public, anything with { Centre = new("c0000") }, before: null, Limit);
 
         await Assert.AllAsync([.. ofFeed, list.Statement], async query =>
@@ -337,6 +343,27 @@ public sealed class WhatListsRead
                 : await PostgresPlan.TooMuchForReaders(storage.Database, query, PostgresPlan.Enough);
             Assert.Empty(found);
         });
+        if (kind == DatabaseKind.Postgres)
+        {
+            var window = Assert.Single(await notes.Of(() => entries.Window(feed, Limit, none)));
+            Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, window, PostgresPlan.Enough));
+        }
+    }
+
+    [PostgresFact]
+    public async Task is_only_the_candidates_of_a_selection_by_word()
+    {
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database);
+        await storage.Database.Run("""
+            INSERT INTO search_document (number, kind, id, texts, labels, terms)
+            SELECT i, 'update', 'upd-' || i, '[]', '{}', 'kaffe' FROM generate_series(1, 2000) i
+            """);
+        string[] ids = [.. Enumerable.Range(1, 100).Select(it => $"upd-{it}")];
+
+        var query = new SearchIndex(storage.Database).AmongQuery(new Clause.Term("kaffe"), ThingKind.Update, ids);
+
+        Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, query, ids.Length));
     }
 
     /// <summary>The look-out itself: it sees a query whose index is missing.</summary>

@@ -1,0 +1,1 @@
+-- Only PostgreSQL searches with a function.
