@@ -201,8 +201,10 @@ measure_selections() {
   bench selections "$work/selections-postgres" "$(connection few)" "$(connection many)" "$number"
 }
 measure_files() { on_both files; }
-measure_deep() { on_both long "${updates:-$(scaled 1000000 200)}"; }
-measure_search() { on_both search "${updates:-$(scaled 1000000 100)}" "$root/tests/shared/Shared/Search/Corpus/queries.txt"; }
+measure_deep() { on_both long "${updates:-$(scaled 1000000 200)}" "$turns"; }
+measure_search() {
+  on_both search "${updates:-$(scaled 1000000 100)}" "$root/tests/shared/Shared/Search/Corpus/queries.txt" "$turns"
+}
 measure_sources() { on_both sources "$(scaled 10000 1)"; }
 measure_webhooks() { on_both webhooks "$(scaled 10000 3)"; }
 

@@ -1,8 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
+using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Feeds;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using Npgsql;
 
 namespace NetworkBackend.Bench;
 
@@ -14,11 +17,13 @@ namespace NetworkBackend.Bench;
 internal static class Long
 {
     private const int Chunk = 50_000;
-    private const int Spare = 1_000;
+    private static readonly int Few = Scale.Of(1_000, tiny: 50);
     /// <summary>An even number, so that each of a pair is activated first equally often.</summary>
     private static readonly int Starts = Scale.Of(12, tiny: 1);
     private static readonly int Rounds = Scale.Of(25, tiny: 1);
     private const int Page = 20;
+    private static readonly string[] tables =
+        ["feed_row", "feed_entry", "update_row", "update_variant", "content", "picture"];
     private static readonly FeedId warm = FeedId.OfTopic("identity");
     private static readonly FeedId small = FeedId.OfTopic("meaning");
     private static readonly FeedId large = FeedId.OfTopic("hope");
@@ -26,10 +31,10 @@ internal static class Long
     private static readonly DateTimeOffset start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly Dictionary<(string What, FeedId Feed), List<double>> times = [];
 
-    public static async Task<int> Run(string folder, string database, string entries)
+    public static async Task<int> Run(string folder, string database, string entries, int turns)
     {
         var most = long.Parse(entries, CultureInfo.InvariantCulture);
-        var lengths = new Dictionary<FeedId, long> { [warm] = 1_000, [small] = 1_000, [large] = most };
+        var lengths = new Dictionary<FeedId, long> { [warm] = Few, [small] = Few, [large] = most };
         var watch = Stopwatch.StartNew();
         await using (var services = await Store.Open(folder, database))
         {
@@ -37,6 +42,11 @@ internal static class Long
         }
 
         Say($"filled in {watch.Elapsed.TotalSeconds:0} s");
+        if (database is not "sqlite")
+        {
+            await CompareWithStatistics(folder, database, most, turns);
+        }
+
         for (var i = 0; i < Starts; i++)
         {
             using var silo = await RunningSilo.Start(folder, database);
@@ -63,10 +73,50 @@ internal static class Long
         return 0;
     }
 
+    /// <summary>Only for PostgreSQL, because SQLite never gathers statistics.</summary>
+    private static async Task CompareWithStatistics(string folder, string database, long length, int turns)
+    {
+        await using var original = Open(database);
+        await using var copy = Open(await Copy(database));
+        await Write(copy, $"ANALYZE {string.Join(", ", tables)}", []);
+        FeedEntries without = new(new ReadModel(original));
+        FeedEntries analysed = new(new ReadModel(copy));
+        await Compare("the newest", it => it.Window(large, IFeedGrain.WindowSize, none));
+        await Compare("a page in the middle", it => it.Below(large, length / 2, Page + 1, none));
+
+        PostgresDatabase Open(string connection) =>
+            new(new() { DataFolder = folder, Database = connection }, NullLogger<PostgresDatabase>.Instance);
+
+        Task Compare(string part, Func<FeedEntries, Task> read)
+        {
+            var what = $"a feed's query without statistics against with them, {part} of {length} entries";
+            Comparison.Pair pair = new(() => read(without), () => read(analysed));
+            return Comparison.Print(what, "with them", turns, [.. Enumerable.Repeat(pair, Scale.Of(100, tiny: 1))]);
+        }
+    }
+
+    /// <summary>Copies a database that nobody uses, and returns the connection string of the copy.</summary>
+    private static async Task<string> Copy(string database)
+    {
+        NpgsqlConnectionStringBuilder target = new(database);
+        var name = target.Database;
+        target.Database = $"{name}_analysed";
+        await using var source = NpgsqlDataSource.Create(database);
+        await using var command = source.CreateCommand($"CREATE DATABASE {target.Database} TEMPLATE {name}");
+        command.CommandTimeout = 0;
+        await command.ExecuteNonQueryAsync();
+        return target.ConnectionString;
+    }
+
     private static async Task Fill(IDatabase database, Dictionary<FeedId, long> lengths)
     {
+        foreach (var table in database.Dialect == "sqlite" ? [] : tables)
+        {
+            await Write(database, $"ALTER TABLE {table} SET (autovacuum_enabled = off)", []);
+        }
+
         const string Id = "'upd-bench' || CAST(1000000000 + i AS TEXT)";
-        var updates = lengths.Values.Max() + Spare;
+        var updates = lengths.Values.Max() + Few;
         for (var from = 1L; from <= updates; from += Chunk)
         {
             object?[] numbers = [from, Math.Min(from + Chunk - 1, updates), start];

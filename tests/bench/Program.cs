@@ -1,3 +1,4 @@
+using System.Globalization;
 using NetworkBackend.Bench;
 using NetworkBackend.Bench.Loading;
 
@@ -20,11 +21,13 @@ return args switch
     ["files", var folder, var database] => await FileCosts.Run(folder, database),
     ["sources", var folder, var database, var sources] => await Sources.Run(folder, database, sources),
     ["webhooks", var folder, var database, var webhooks] => await Webhooks.Run(folder, database, webhooks),
-    ["search", var folder, var database, var items, var questions] => await Searches.Run(folder, database, items, questions),
+    ["search", var folder, var database, var items, var questions, var turns] =>
+        await Searches.Run(folder, database, items, questions, int.Parse(turns, CultureInfo.InvariantCulture)),
     ["streams", var address, var keyFile, var server, var bareAddress, var bareServer, var readers] =>
         await Streams.Run(address, keyFile, server, bareAddress, bareServer, readers),
     ["bare-streams", var port] => await Streams.Bare(port),
-    ["long", var folder, var database, var entries] => await Long.Run(folder, database, entries),
+    ["long", var folder, var database, var entries, var turns] =>
+        await Long.Run(folder, database, entries, int.Parse(turns, CultureInfo.InvariantCulture)),
     ["load", var address, var keyFile, var centres, var members, var updates, var seed] =>
         await LoadProgram.Run(address, keyFile, centres, members, updates, seed),
     _ => Usage(),
@@ -33,6 +36,6 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners ADDRESS KEYFILE UPDATES, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners ADDRESS KEYFILE UPDATES, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
     return 1;
 }

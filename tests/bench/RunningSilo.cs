@@ -15,12 +15,15 @@ internal sealed class RunningSilo(IHost host) : IDisposable
     /// <param name="folder">The data folder.</param>
     /// <param name="allowLoopback">True to allow sources on this machine.</param>
     /// <param name="database"><c>sqlite</c>, or a PostgreSQL connection string.</param>
-    public static async Task<RunningSilo> Start(string folder, string database, bool allowLoopback = false)
+    /// <param name="configure">Replaces services.</param>
+    public static async Task<RunningSilo> Start(
+        string folder, string database, bool allowLoopback = false, Action<IServiceCollection>? configure = null)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.SetMinimumLevel(LogLevel.None);
         builder.AddNetworkSilo(
             new SiloSettings { SourcesAllowLoopback = allowLoopback, DataFolder = folder, Database = database is "sqlite" ? null : database });
+        configure?.Invoke(builder.Services);
         var host = builder.Build();
         await NetworkSilo.Prepare(host.Services, CancellationToken.None);
         await host.StartAsync();

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Globalization;
 using NetworkBackend.Callers;
@@ -5,6 +6,7 @@ using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Bench;
@@ -17,61 +19,65 @@ namespace NetworkBackend.Bench;
 internal static class Searches
 {
     private const int Chunk = 1_000;
-    private static readonly int Rounds = Scale.Of(5, tiny: 1);
     private const int Page = 20;
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateTimeOffset start = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public static async Task<int> Run(string folder, string database, string items, string questions)
+    public static async Task<int> Run(string folder, string database, string items, string questions, int turns)
     {
         var count = int.Parse(items, CultureInfo.InvariantCulture);
         var isSqlite = database is "sqlite";
         string[] asked = [.. File.ReadLines(questions).Where(it => it.Length > 0 && it[0] != '#').Select(it => it.Split("=>")[0].Trim())];
-        using var silo = await RunningSilo.Start(folder, database);
+        using var silo = await RunningSilo.Start(
+            folder, database, configure: services => services.AddSingleton<ISearchIndex, RecordingIndex>());
         var storage = silo.Get<IDatabase>();
         var watch = Stopwatch.StartNew();
         await Fill(storage, count, isSqlite);
         Console.Error.WriteLine($"{count} things filled in {watch.Elapsed.TotalSeconds:0} s");
-        Dictionary<bool, List<double>> times = new() { [true] = [], [false] = [] };
-        for (var round = 0; round <= Rounds; round++)
+        var index = (RecordingIndex)silo.Get<ISearchIndex>();
+        var kind = isSqlite ? "sqlite" : "postgres";
+        List<Comparison.Pair> pairs = [];
+        foreach (var question in asked)
         {
-            foreach (var question in asked)
-            {
-                var ours = await Time(() => silo.Grains.SearchQueries.Find(
-                    Caller.Public, new() { Words = question }, null, Page, none));
-                var plain = await Time(() => storage.Read(Plain(question, isSqlite), row => row.Long("number"), none).AsTask());
-                if (round > 0)
-                {
-                    times[true].Add(ours);
-                    times[false].Add(plain);
-                }
-            }
+            var plain = Plain(question, isSqlite);
+            var replay = await index.Record(() => Search(question));
+            pairs.Add(new(replay, () => storage.Read(plain, row => row.Text("text"), none).AsTask()));
+        }
+
+        var own = isSqlite ? "SQLite's own" : "PostgreSQL's own";
+        await Comparison.Print($"the search's SQL against {own}, {count} documents", own, turns, pairs);
+
+        List<double> times = [];
+        var repeated = Enumerable.Repeat(asked, turns).SelectMany(it => it);
+        foreach (var question in Scale.Of(repeated, tiny: asked.Take(1)))
+        {
+            times.Add(await Comparison.Milliseconds(() => Search(question)));
         }
 
         foreach (var (what, share) in new[] { ("p50", 0.5), ("p95", 0.95), ("p99", 0.99) })
         {
-            var (ours, plain) = (At(times[true], share), At(times[false], share));
-            Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
-                $"| {asked.Length} queries among {count} documents, {what}, {(isSqlite ? "sqlite" : "postgres")} | {ours:0.0} ms | its own full-text search: {plain:0.0} ms | {ours / plain:0.00} × the time |"));
+            var time = Comparison.Percentile(times, share);
+            Console.WriteLine(string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {asked.Length} queries among {count} documents, {what}, {kind} | {time:0.0} ms | none | none |"));
         }
 
         return 0;
-    }
 
-    private static async Task<double> Time<T>(Func<Task<T>> work)
-    {
-        var began = Stopwatch.GetTimestamp();
-        await work();
-        return Stopwatch.GetElapsedTime(began).TotalMilliseconds;
+        Task Search(string words) =>
+            silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = words }, null, Page, none);
     }
-
-    private static double At(List<double> times, double share) => times.Order().ElementAt((int)(share * (times.Count - 1)));
 
     private static async Task Fill(IDatabase storage, int count, bool isSqlite)
     {
         await Script(storage, isSqlite
             ? "CREATE VIRTUAL TABLE plain USING fts5 (text)"
             : "DROP INDEX search_index; CREATE TABLE plain (number bigint PRIMARY KEY, text text NOT NULL, vector tsvector GENERATED ALWAYS AS (to_tsvector('norwegian', text)) STORED)");
+        if (!isSqlite)
+        {
+            await Script(storage, "ALTER TABLE search_document SET (autovacuum_enabled = off)");
+        }
+
         ZipfWords words = new();
         for (var at = 0; at < count; at += Chunk)
         {
@@ -88,6 +94,9 @@ internal static class Searches
         if (!isSqlite)
         {
             await Script(storage, "CREATE INDEX search_index ON search_document USING gin (vector) WITH (gin_pending_list_limit = 256); CREATE INDEX plain_index ON plain USING gin (vector)");
+
+            // Only the reference gets statistics.
+            await Script(storage, "ANALYZE plain");
         }
     }
 
@@ -114,9 +123,9 @@ internal static class Searches
 
     private static Statement Plain(string question, bool isSqlite) => isSqlite
         ? Statement.Of(
-            $"SELECT rowid AS number FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Of(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}")
+            $"SELECT rowid AS number, text FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Of(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}")
         : Statement.Of(
-            $"SELECT p.number AS number FROM plain p, websearch_to_tsquery('norwegian', {question}) q WHERE p.vector @@ q ORDER BY ts_rank(p.vector, q) DESC LIMIT {Page}");
+            $"SELECT p.number AS number, p.text AS text FROM plain p, websearch_to_tsquery('norwegian', {question}) q WHERE p.vector @@ q ORDER BY ts_rank(p.vector, q) DESC LIMIT {Page}");
 
     private static Task<bool> Script(IDatabase storage, string script) => storage.Write(async session =>
     {
@@ -128,6 +137,40 @@ internal static class Searches
         await session.Commit();
         return true;
     }, hasNoTimeLimit: true);
+
+    /// <summary>Notes the queries of a search, so that they can be timed without word forms and snippets.</summary>
+    private sealed class RecordingIndex(IDatabase database) : ISearchIndex
+    {
+        private readonly SearchIndex index = new(database);
+        private List<Func<Task>>? recorded;
+
+        /// <summary>Runs a search, and returns a function that repeats all its queries.</summary>
+        public async Task<Func<Task>> Record(Func<Task> search)
+        {
+            List<Func<Task>> queries = [];
+            recorded = queries;
+            await search();
+            recorded = null;
+            return async () =>
+            {
+                foreach (var query in queries)
+                {
+                    await query();
+                }
+            };
+        }
+
+        public Task<ImmutableArray<T>> Find<T>(
+            Clause match, SearchRange range, int limit, Func<IRow, T> view, CancellationToken cancellation)
+        {
+            recorded?.Add(() => index.Find(match, range, limit, row => row.Text("texts"), none));
+            return index.Find(match, range, limit, view, cancellation);
+        }
+
+        public Task<ImmutableArray<string>> Among(
+            Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
+            index.Among(match, kind, ids, cancellation);
+    }
 
     /// <summary>Words of the lexicon and compounds of them. The frequency of a word is in inverse proportion to its rank.</summary>
     private sealed class ZipfWords
