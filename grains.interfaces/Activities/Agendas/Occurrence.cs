@@ -160,7 +160,7 @@ public sealed partial record Occurrence(
     public AgendaCursor Cursor => new(Starts, Id);
 
     /// <summary>
-    /// True if people still need to know its state: it is not over, was never held, or may be later than a restore says.
+    /// True if people need to know its state: it is not over, was never held, or may be later than a restore says.
     /// </summary>
     public bool MattersAt(DateTimeOffset now) => Ends > now || IsCancelled || Cause == OccurrenceCause.ScheduleLost;
 

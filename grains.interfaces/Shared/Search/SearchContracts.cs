@@ -66,7 +66,7 @@ public sealed partial record FoundThing(
     [Id(0)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
 
-    /// <summary>The remaining days of an activity, or of the one that an update announces; empty if all are on.</summary>
+    /// <summary>The remaining days of an activity, also for its announcement; empty if all are on.</summary>
     [Id(1)]
     public ImmutableArray<Occurrence> Days { get; init; } = [];
 }
