@@ -8,7 +8,7 @@ internal static class BackupFiles
 {
     public const string Postgres = "database.dump";
 
-    /// <summary>The files of updates, beside the dump.</summary>
+    /// <summary>Files and pictures, beside the dump.</summary>
     public const string PostgresFiles = "files.copy";
 
     /// <summary>The temporary folder of a restore.</summary>
