@@ -29,6 +29,9 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
 
     /// <summary>The tables that are not tried again before the next night.</summary>
     private readonly HashSet<string> failed = [];
+
+    /// <summary>The tables that were in use, the latest last. They are tried after the others.</summary>
+    private readonly List<string> locked = [];
     private volatile bool isErased = true;
 
     /// <summary>A point after all erasures whose rows may still be in the files; null if there are none.</summary>
@@ -77,11 +80,14 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
         }
 
         var isWhole = true;
-        foreach (var table in tables)
+        foreach (var table in tables.OrderBy(it => locked.IndexOf(it)))
         {
             var result = await Rewrite(pool, table, cancellation);
             if (result == RewriteResult.Locked)
             {
+                locked.Remove(table);
+                locked.Add(table);
+
                 // A backup holds the other tables too, and a request would wait for each of them in turn.
                 return false;
             }

@@ -177,6 +177,22 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
+    public async Task rewrites_the_other_tables_while_a_session_holds_one()
+    {
+        const string Person = "SELECT pg_relation_filenode('person')::bigint AS number";
+        await using var database = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(database);
+        await using var session = await Session(database, "BEGIN; LOCK TABLE activity_row IN ACCESS SHARE MODE");
+        var tables = storage.Get<ErasedTables>();
+        var before = (await storage.Numbers(Person)).Single();
+
+        Assert.False(await tables.Rewrite(["activity_row", "person"], default));
+        Assert.False(await tables.Rewrite(["activity_row", "person"], default));
+
+        Assert.NotEqual(before, (await storage.Numbers(Person)).Single());
+    }
+
+    [PostgresFact]
     public async Task is_not_done_while_a_table_belongs_to_another_role()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
