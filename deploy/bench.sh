@@ -12,7 +12,7 @@ bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-
 
 Modes; without one, the first five run:
   --appends        durable appends to the event log
-  --start          the time until a new server responds
+  --start          the time until a new server responds, also from each archive of a release
   --posts          publishing updates over HTTP
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
@@ -328,6 +328,28 @@ measure_start() {
     first_answer=$(printf '%s\n' "${times[@]}" | sort -n | median)
     row "first response of a new server, $database" "$first_answer ms" "budget: 3,000 ms" "$(ratio "$first_answer" 3000)"
   done
+  # Building the archives takes minutes. BUILT_PACKAGES names a folder that package.sh has filled instead.
+  if [ -z "$tiny" ] || [ -n "${BUILT_PACKAGES:-}" ]; then compare_archives; fi
+}
+
+# The start from the archive that is compiled ahead, compared with the portable one.
+compare_archives() {
+  local packages=${BUILT_PACKAGES:-$work/packages} archive here there by
+  [ -n "${BUILT_PACKAGES:-}" ] || bash "$root/deploy/package.sh" --to "$packages" >&2
+  archive=$(compgen -G "$packages/*-linux-x64.tar.gz" | sort -V | tail -n 1)
+  mkdir "$work/compiled" "$work/portable"
+  tar -xzf "$archive" --strip-components 1 -C "$work/compiled"
+  tar -xzf "${archive%-linux-x64.tar.gz}.tar.gz" --strip-components 1 -C "$work/portable"
+  first_response() (
+    trap stop_server EXIT
+    program="$work/$1/NetworkBackend.Api.dll" start_server "$(mktemp -d "$work/start.XXXXXX")"
+    echo "$first_answer"
+  )
+  compiled() { first_response compiled; }
+  portable() { first_response portable; }
+  in_turn compiled portable
+  row "first response from the archive for Linux x64, sqlite" "$here ms" "portable archive: $there ms" \
+    "$(ratio "$by" 1) × the time"
 }
 
 # The event store compared with pgbench, with 32 clients.

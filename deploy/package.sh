@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds packages to install without this repository: an archive and a .NET tool package, or the two API clients.
+# Builds packages to install without this repository: two archives and a .NET tool package, or the two API clients.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
@@ -14,6 +14,8 @@ bash deploy/package.sh [--clients] [--to artifacts/packages]
 Creates network-backend-{version}.tar.gz, with the server, the demo network, the documentation, the systemd units and examples for nginx and Caddy, and
 network-backend.{version}.nupkg for `dotnet tool install`. Both need only the ASP.NET Core 10 runtime. How to install
 them: docs/operate/install.md
+
+Also creates network-backend-{version}-linux-x64.tar.gz: the same archive, compiled ahead so that it starts sooner.
 TEXT
 }
 
@@ -103,22 +105,18 @@ add_manual() {
   find "$1/docs" -name '*.md' -exec sed -i -E "${edits[@]}" {} +
 }
 
-if $clients; then
-  package_clients
-  exit
-fi
-
-echo "Building the packages (a few minutes) …"
-version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
-name="network-backend-$version"
-sdk publish "$root/api/api.csproj" -o "$work/$name"
-cp "$root"/deploy/systemd/* "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$work/$name/"
-bash "$root/deploy/notices.sh" "$work/$name/NetworkBackend.Api.deps.json" "$work/$name/licences"
-mkdir "$work/$name/clients"
-copy_typescript_client "$work/$name/clients/typescript"
-add_scripts "$work/$name"
-add_manual "$work/$name" "$version"
-cat >"$work/$name/network-backend" <<'START'
+# Archives unpack to the same folder, so the manual's commands fit each: make_archive NAME [OPTION OF PUBLISH …]
+make_archive() {
+  local archive="$work/$1.tar.gz" folder="$work/$name"
+  shift
+  sdk publish "$root/api/api.csproj" -o "$folder" "$@"
+  cp "$root"/deploy/systemd/* "$root"/deploy/proxy/* "$root/deploy/export-centre.sh" "$folder/"
+  bash "$root/deploy/notices.sh" "$folder/NetworkBackend.Api.deps.json" "$folder/licences"
+  mkdir "$folder/clients"
+  copy_typescript_client "$folder/clients/typescript"
+  add_scripts "$folder"
+  add_manual "$folder" "$version"
+  cat >"$folder/network-backend" <<'START'
 #!/bin/sh
 # Starts the server in this folder. --help lists its options.
 if ! command -v dotnet >/dev/null; then
@@ -127,12 +125,26 @@ if ! command -v dotnet >/dev/null; then
 fi
 exec dotnet "$(dirname "$(readlink -f "$0")")/NetworkBackend.Api.dll" "$@"
 START
-chmod 755 "$work/$name/network-backend"
-tar -C "$work" --owner=0 --group=0 --sort=name -czf "$work/$name.tar.gz" "$name"
+  chmod 755 "$folder/network-backend"
+  tar -C "$work" --owner=0 --group=0 --sort=name -czf "$archive" "$name"
+  rm -rf "$folder"
+}
+
+if $clients; then
+  package_clients
+  exit
+fi
+
+echo "Building the packages (about ten minutes on two cores) …"
+version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
+name="network-backend-$version"
+make_archive "$name"
 sdk pack "$root/api/api.csproj" -p:IsTool=true -p:WithNotices=true -o "$work/tool"
+make_archive "$name-linux-x64" -r linux-x64 --self-contained false -p:PublishReadyToRun=true
 
 # Each file appears completely or not at all.
-mv -f "$work/$name.tar.gz" "$to/"
+mv -f "$work"/*.tar.gz "$to/"
 mv -f "$work/tool/network-backend.$version.nupkg" "$to/"
 echo "Archive           $to/$name.tar.gz"
+echo "For Linux x64     $to/$name-linux-x64.tar.gz"
 echo "Tool package      $to/network-backend.$version.nupkg"

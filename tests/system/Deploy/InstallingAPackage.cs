@@ -29,11 +29,13 @@ public sealed class InstallingAPackage : IAsyncLifetime
     }
 
     [Fact]
-    public async Task publishes_an_update_from_either()
+    public async Task publishes_an_update_from_each()
     {
         // With libraries for all systems they have 200 MB.
         Assert.All(Directory.GetFiles(Packages), it => Assert.InRange(new FileInfo(it).Length, 1, 80_000_000));
-        await Run("tar", "-xzf", Assert.Single(Directory.GetFiles(Packages, "*.tar.gz")), "-C", folder);
+        var compiled = Assert.Single(Directory.GetFiles(Packages, "*-linux-x64.tar.gz"));
+        var portable = Assert.Single(Directory.GetFiles(Packages, "*.tar.gz"), it => it != compiled);
+        await Run("tar", "-xzf", portable, "-C", folder);
         var unpacked = Assert.Single(Directory.GetDirectories(folder, "network-backend-*"));
         Assert.All(
             new[]
@@ -43,6 +45,10 @@ public sealed class InstallingAPackage : IAsyncLifetime
             },
             it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it));
         await Run(Path.Combine(unpacked, "network-backend"), "--version");
+        await Publish(Path.Combine(unpacked, "network-backend"));
+
+        Directory.Delete(unpacked, recursive: true);
+        await Run("tar", "-xzf", compiled, "-C", folder);
         await Publish(Path.Combine(unpacked, "network-backend"));
 
         // From the folder alone: a registry may have a package of this name.

@@ -129,7 +129,7 @@ public sealed class MakingARelease
             case $1 in
               --list-sdks) [ -e network-backend-0.2.0.tar.gz ] || echo 10.0.100 ;;
               msbuild) echo 0.2.0 ;;
-              publish) mkdir "$4" && touch "$4/NetworkBackend.Api.deps.json" ;;
+              publish) mkdir "$4" && echo "$@" >"$4/NetworkBackend.Api.deps.json" ;;
               pack) mkdir "$6" && touch "$6/network-backend.0.2.0.nupkg" ;;
               *) echo "$@" ;;
             esac
@@ -149,6 +149,12 @@ public sealed class MakingARelease
         Assert.Empty(manual.CommandsForAClone);
         Assert.Empty(manual.BrokenLinks);
         Assert.Empty(manual.LostHeadings);
+
+        const string Options = "network-backend-0.2.0/NetworkBackend.Api.deps.json";
+        Assert.DoesNotMatch("linux-x64|ReadyToRun", await Run("cat", Options));
+        Assert.Matches(
+            "-r linux-x64 .*PublishReadyToRun=true",
+            await Run("tar", "-xzOf", "network-backend-0.2.0-linux-x64.tar.gz", Options));
     }
 
     [Fact]
