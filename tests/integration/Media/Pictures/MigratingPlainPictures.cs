@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Pictures;
 
+[Trait("Size", "rest")]
 public class MigratingPlainPictures
 {
     private static readonly PictureId picture = new("pic-plain");
