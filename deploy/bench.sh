@@ -5,10 +5,14 @@ set -Eeuo pipefail
 shopt -s inherit_errexit
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
+. "$root/deploy/benchmarks/measuring.sh"
+. "$root/deploy/benchmarks/clusters.sh"
+. "$root/deploy/benchmarks/mix.sh"
 
 usage() {
   cat <<'TEXT'
-bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-up 60] [--against PROGRAM] [--tiny]
+bash deploy/bench.sh [MODE …] [--updates N] [--seconds 4] [--turns 5] [--warm-up 120] [--against PROGRAM]
+                     [--mix-on sqlite|postgres|cluster] [--tiny]
 
 Modes; without one, the first five run:
   --appends        durable appends to the event log
@@ -16,7 +20,8 @@ Modes; without one, the first five run:
   --posts          publishing updates over HTTP
   --registrations  registering for large activities, and the opening of registration
   --pages          cached feeds and pages of the site, among 100,000 updates
-  --mix            readers beside 5 writes a second, and partners' selections, in a usual network and in one ten times as large
+  --mix            readers beside 5 writes a second: on SQLite, also at ten times the size and with partners' selections;
+                   on PostgreSQL, with 0, 2 and 10 ms to it; and in clusters of up to three silos and two gateways
   --silos          publishing on three silos and on one, with 50 ms to the database
   --deep           long feeds, with 1,000,000 updates
   --responses      large joint responses
@@ -31,10 +36,11 @@ Modes; without one, the first five run:
 
 Options:
   --updates  another number of updates or documents
-  --seconds  the length of each measurement
+  --seconds  the length of each measurement; 3 for the mix
   --turns    how often a measurement and its reference alternate
-  --warm-up  the seconds of load before a server is measured, while .NET compiles its code
+  --warm-up  the most seconds of load before a server is measured; it ends earlier when the rate is level
   --against  NetworkBackend.Api.dll of another build, as a further reference for --posts and --mix
+  --mix-on   runs only this part of --mix; can be repeated
   --tiny     sizes that only show that the modes run; the figures mean nothing
 TEXT
 }
@@ -49,7 +55,7 @@ wants() {
 # Prints the size for this run: scaled FULL TINY
 scaled() { if [ -n "$tiny" ]; then echo "$2"; else echo "$1"; fi; }
 
-modes=() updates='' seconds='' turns='' warming=60 against='' tiny=''
+modes=() updates='' seconds='' turns='' warming=120 mix_on='' against='' tiny=''
 while [ $# -gt 0 ]; do
   case "$1" in
     --help) usage; exit 0 ;;
@@ -58,6 +64,11 @@ while [ $# -gt 0 ]; do
     --turns) need_value "$@"; turns=$2; shift 2 ;;
     --warm-up) need_value "$@"; warming=$2; shift 2 ;;
     --against) need_value "$@"; against=$2; shift 2 ;;
+    --mix-on)
+      need_value "$@"
+      [[ $2 =~ ^(sqlite|postgres|cluster)$ ]] || refuse_option "$1 $2"
+      mix_on+=" $2"
+      shift 2 ;;
     --tiny) tiny=yes; shift ;;
     --appends | --start | --posts | --registrations | --pages | --mix | --silos | --deep | --responses | --offerings | --files | \
       --selections | --search | --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
@@ -66,6 +77,7 @@ while [ $# -gt 0 ]; do
 done
 [ ${#modes[@]} -gt 0 ] || modes=(appends start posts registrations pages)
 export BENCH_TINY=$tiny
+mix_seconds=${seconds:-$(scaled 3 1)}
 seconds=${seconds:-$(scaled 4 1)}
 turns=${turns:-$(scaled 5 1)}
 [ -z "$against" ] || [ -f "$against" ] || { echo "--against names no file: $against" >&2; exit 2; }
@@ -82,7 +94,7 @@ pg=$(dirname "$(compgen -G '/usr/lib/postgresql/*/bin/pgbench' | sort | tail -n 
 
 work=$(mktemp -d)
 chmod 755 "$work"
-server_pid='' baseline_pid='' cluster_pids=()
+server_pid='' baseline_pid='' host=127.0.0.1 background_pids=()
 as_postgres() { if [ "$(id -u)" = 0 ]; then setpriv --reuid postgres --regid postgres --clear-groups "$@"; else "$@"; fi; }
 finish() {
   local status=$? log
@@ -91,12 +103,13 @@ finish() {
   done
   [ -z "$server_pid" ] || kill "$server_pid" 2>/dev/null || true
   [ -z "$baseline_pid" ] || kill "$baseline_pid" 2>/dev/null || true
-  [ ${#cluster_pids[@]} = 0 ] || kill -KILL "${cluster_pids[@]}" 2>/dev/null || true
+  [ ${#background_pids[@]} = 0 ] || kill -KILL "${background_pids[@]}" 2>/dev/null || true
   [ ! -f "$work/pg/postmaster.pid" ] || as_postgres "$pg/pg_ctl" -D "$work/pg" -m immediate stop >/dev/null 2>&1 || true
   wait 2>/dev/null || true
   rm -rf "$work"
 }
 trap finish EXIT
+trap 'echo "The writer or the relay has ended." >&2; exit 1' PIPE
 trap 'echo "bench.sh: line $LINENO ended with status $?: $BASH_COMMAND" >&2' ERR
 
 # BUILT_BENCH names an existing build to use instead.
@@ -115,6 +128,7 @@ address="http://127.0.0.1:$port"
 
 install -d -o "$(as_postgres id -u)" "$work/pg"
 as_postgres "$pg/initdb" -D "$work/pg" -A trust -U postgres -E UTF8 --locale=C --no-sync >/dev/null
+echo 'max_connections = 300' >>"$work/pg/postgresql.conf" # several clusters share it
 as_postgres "$pg/pg_ctl" -D "$work/pg" -w -o "-p $pg_port -c listen_addresses=127.0.0.1 -c unix_socket_directories=$work/pg" -l "$work/pg/log" start >/dev/null
 sql() { "$pg/psql" -q -h 127.0.0.1 -p "$pg_port" -U postgres "$@"; }
 connection() { echo "Host=127.0.0.1;Port=$pg_port;Username=postgres;Database=$1"; }
@@ -130,7 +144,7 @@ until_ready() { # URL of the process that was started last
 start_server() { # folder, database or nothing
   local begun; begun=$(date +%s%N)
   NETWORK_READS_PER_MINUTE=0 NETWORK_WRITES_PER_MINUTE=0 dotnet "$program" \
-    --port "$port" --data "$1" ${2:+--database "$2"} >"$work/server-$port.log" 2>&1 &
+    --bind "$host" --port "$port" --data "$1" ${2:+--database "$2"} >"$work/server-${1##*/}.log" 2>&1 &
   server_pid=$!
   until_ready "$address/v1/feeds/all"
   first_answer=$(( ($(date +%s%N) - begun) / 1000000 ))
@@ -150,29 +164,6 @@ start_other() { # database or nothing
   baseline_pid=$server_pid
 }
 stop_baseline() { kill "$baseline_pid"; wait "$baseline_pid" 2>/dev/null || true; baseline_pid=''; }
-warm_up() { [ -n "$tiny" ] || "$@" >/dev/null; }
-# Runs wrk, and fails with its report if a request did. A cold server can need longer than wrk's own limit of two seconds.
-checked_wrk() {
-  if ! wrk --timeout 30s "$@" >"$work/wrk" 2>&1 || grep -qE 'Non-2xx|Socket errors' "$work/wrk"; then
-    echo "Requests failed: wrk $*" >&2
-    cat "$work/wrk" >&2
-    return 1
-  fi
-  cat "$work/wrk"
-}
-wrk_rate() { checked_wrk -t2 -c32 -d"${seconds}s" "$@" | awk '/Requests\/sec/ { print $2 }'; }
-median() { sed -n "$(((turns + 1) / 2))p"; }
-# Alternates two measurements, so that other load on the machine affects both. Sets here, there and by (their ratio) to the median pair.
-in_turn() {
-  for _ in $(seq "$turns"); do
-    here=$("$1")
-    there=$("$2")
-    awk -v a="${here:?$1 gave no figure}" -v b="${there:?$2 gave no figure}" 'BEGIN { print a, b, (b > 0 ? a / b : 0) }'
-  done >"$work/pairs"
-  read -r here there by < <(sort -g -k 3 "$work/pairs" | median)
-}
-row() { printf '| %s | %s | %s | %s |\n' "$1" "$2" "$3" "$4"; }
-ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", (b > 0 ? a / b : 0) }'; }
 
 # Runs a measurement of tests/bench on each database: on_both NAME [ARGUMENT …]
 on_both() {
@@ -254,65 +245,22 @@ measure_posts() {
   for database in sqlite postgres; do
     folder=$work/posts-$database
     start_server "$folder" "$(new_database "$database" posts)"
-    seconds=$warming warm_up posted
+    warm_up posted
     if [ -n "$against" ]; then
       start_other "$(new_database "$database" other)"
-      seconds=$warming warm_up posted_by_other
+      warm_up posted_by_other
       in_turn posted posted_by_other
-      row "updates published a second against another build, $database" "$here" "the other build: $there" "$(ratio "$by" 1)"
+      row "updates published a second against another build, $database" "$here" "the other build: $there" "$(with_spread)"
       stop_baseline
     fi
     in_turn posted inserts
     read -r median last < <(cut -f 2,3 "$work/posted")
-    row "updates written and published a second, 32 callers, $database" "$here (median $median ms, 99th $last ms)" "pgbench inserts: ${there%.*}" "$(printf %.3f "$by")"
+    row "updates written and published a second, 32 callers, $database" "$here (median $median ms, 99th $last ms)" "pgbench inserts: ${there%.*}" "$(with_spread 3)"
     alone() { publish 1 "$seconds" | cut -f 2; }
     in_turn alone commit
-    row "one caller publishes an update, $database" "$here ms" "one plain commit: $there ms" "$(ratio "$by" 1) × the time"
+    row "one caller publishes an update, $database" "$here ms" "one plain commit: $there ms" "$(with_spread) × the time"
     stop_server
   done
-}
-
-# Starts silos and a gateway on a new database, which they reach through the relay: start_cluster NAME FIRST-HOST SILOS
-# Each process has a loopback address of its own, beginning with the gateway at 127.0.0.FIRST-HOST, so that all can use the same ports.
-start_cluster() {
-  local host silos=''
-  sql -c "create database $1"
-  start_server "$work/$1" "$(connection "$1")"
-  stop_server
-  for host in $(seq -f '127.0.0.%g' $(($2 + 1)) $(($2 + $3))); do
-    dotnet "$program" --role silo --advertise "$host" --bind "$host" --port "$port" --data "$work/$1-$host" --offline \
-      --database "$(pg_port=$baseline_port connection "$1")" --journal-key-file "$work/$1/journal.key" --keys-secret-file "$work/$1/keys.secret" \
-      >>"$work/server.log" 2>&1 &
-    cluster_pids+=($!)
-    until_ready "http://$host:$port/health/ready"
-    silos+=${silos:+,}$host:30000
-  done
-  dotnet "$program" --role api --silos "$silos" --bind "127.0.0.$2" --port "$port" --writes-per-minute 0 >>"$work/server.log" 2>&1 &
-  cluster_pids+=($!)
-  until_ready "http://127.0.0.$2:$port/v1/feeds/all"
-}
-
-# Three silos compared with one. The distance to the database makes waiting for the lock decide, and not the processor.
-measure_silos() {
-  local here there by delay
-  delay=$(scaled 50 1)
-  dotnet "$bench_program" distance "$baseline_port" "$pg_port" "$delay" &
-  cluster_pids+=($!)
-  start_cluster one 10 1
-  start_cluster three 20 3
-  publish_on() { # name, first host
-    local address="http://127.0.0.$2:$port"
-    folder=$work/$1 publish "$(scaled 32 1)" "$seconds" | cut -f 1
-  }
-  on_one() { publish_on one 10; }
-  on_three() { publish_on three 20; }
-  seconds=$warming warm_up on_one
-  seconds=$warming warm_up on_three
-  in_turn on_three on_one
-  row "updates published a second on three silos, $delay ms to the database" "$here" "on one silo: $there" "$(ratio "$by" 1)"
-  kill -KILL "${cluster_pids[@]}"
-  wait "${cluster_pids[@]}" 2>/dev/null || true
-  cluster_pids=()
 }
 
 # The time until a new server responds, with the demo network: the median of five starts on each database.
@@ -377,13 +325,13 @@ measure_pages() {
   warm_up hot
   warm_up bare
   in_turn hot bare
-  row "cached feed page of 20, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(ratio "$by" 1)"
+  row "cached feed page of 20, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(with_spread)"
   same() { wrk_rate -H "If-None-Match: $tag" "$page"; }
   bare_same() { wrk_rate -H "If-None-Match: $tag" "http://127.0.0.1:$baseline_port/"; }
   warm_up same
   warm_up bare_same
   in_turn same bare_same
-  row "conditional GET, 304" "$here" "bare Kestrel, empty 304: $there" "$(ratio "$by" 1)"
+  row "conditional GET, 304" "$here" "bare Kestrel, empty 304: $there" "$(with_spread)"
   stop_baseline
 
   # The front page of the site compared with bare Kestrel returning the same bytes.
@@ -392,7 +340,7 @@ measure_pages() {
   warm_up front
   warm_up bare
   in_turn front bare
-  row "front page of the site, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(ratio "$by" 1)"
+  row "front page of the site, requests a second" "$here" "bare Kestrel, same bytes: $there" "$(with_spread)"
   stop_baseline
 
   # Requests with If-Position are answered from the database: an early page compared with one near the end.
@@ -402,76 +350,8 @@ measure_pages() {
   far() { wrk_rate -H 'If-Position: 0' "$deep"; }
   warm_up near
   in_turn near far
-  row "page near the end of a feed of $entries entries, requests a second" "$there" "uncached seventh page: $here" "$(ratio "$by" 1) × the time"
+  row "page near the end of a feed of $entries entries, requests a second" "$there" "uncached seventh page: $here" "$(with_spread) × the time"
   ps -o rss= -p "$server_pid" | awk '{ printf "| memory of the server after this | %d MB | budget: 400 MB | %.2f |\n", $1 / 1024, $1 / 1024 / 400 }'
-  stop_server
-}
-
-# Asks for the paths in a file in turn, as 250 readers: read_paths FILE
-read_paths() { PATHS=$1 wrk_rate -t1 -c16 -s "$root/deploy/mix.lua" "$address"; }
-
-# Partners poll their selections of news. The other server has the large network, unless the run is tiny.
-poll_selections() {
-  publish_until() { bench mix-partners "$address" "$folder/operator.key" "$1" >"$work/polled.paths"; }
-  polled() { read_paths "$work/polled.paths"; }
-  whole() { read_paths "$work/whole.paths"; }
-  ever_new() {
-    seq -f "/feeds/all.rss?region=Innlandet&tag=kaffe&tag=$RANDOM-%.0f" $((seconds * 5000)) >"$work/new.paths"
-    read_paths "$work/new.paths"
-  }
-  ever_new_on_other() { on_other ever_new; }
-  echo /feeds/all.rss >"$work/whole.paths"
-  publish_until "$(scaled 4000 1)"
-  warm_up polled
-  in_turn polled whole
-  row "200 selections polled in turn" "$here" "cached whole feed: $there" "$(ratio "$by" 1)"
-  [ -z "$tiny" ] || return 0
-  on_other publish_until 40000
-  seconds=$warming warm_up ever_new
-  seconds=$warming warm_up ever_new_on_other
-  in_turn ever_new ever_new_on_other
-  row "uncached selections a second, 40,000 updates" "$there" "4,000 updates: $here" "$(ratio "$by" 1) × the time"
-}
-
-# Readers of the whole site while news is published, and partners, on SQLite and with the documented 512 MB.
-# Each size has its own server: one that grows also gets faster, as .NET compiles its code.
-measure_mix() {
-  local folder=$work/mix here there by
-  in_512_mb() { DOTNET_GCHeapHardLimit=0x20000000 NETWORK_TRUSTED_PROXIES=127.0.0.1/32 "$@"; }
-  mixed() {
-    dotnet "$bench_program" mix-writer "$address" "$folder/operator.key" >&2 &
-    local writer=$! status=0
-    read_paths "$folder.paths" || status=$?
-    kill "$writer"
-    wait "$writer" || true
-    return "$status"
-  }
-  grow() { # to a multiple of the usual size
-    bench mix "$address" "$folder/operator.key" "$1" >"$folder.paths"
-    seconds=$warming warm_up mixed
-  }
-  mixed_on_other() { on_other mixed; }
-  cached() { wrk_rate "$address/"; }
-  in_512_mb start_server "$folder"
-  grow 1
-  if [ -n "$against" ]; then
-    in_512_mb start_other
-    on_other grow 1
-    in_turn mixed mixed_on_other
-    row "mix of readers against another build, usual network" "$here" "the other build: $there" "$(ratio "$by" 1)"
-    stop_baseline
-    rm -r "$folder-other"
-  fi
-  if [ -z "$tiny" ]; then
-    against=$program in_512_mb start_other
-    on_other grow 10
-    in_turn mixed_on_other mixed
-    row "mix of readers beside 5 writes a second, 10 × the usual network" "$here" "usual network: $there" "$(ratio "$by" 1)"
-  fi
-  poll_selections
-  in_turn cached mixed
-  row "mix of readers beside 5 writes a second, 1 × the usual network" "$there" "cached front page: $here" "$(ratio "$by" 1) × the time"
-  [ -z "$baseline_pid" ] || stop_baseline
   stop_server
 }
 

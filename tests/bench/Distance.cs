@@ -1,63 +1,100 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Threading.Channels;
 
 namespace NetworkBackend.Bench;
 
-/// <summary>Passes connections on to a port of this machine, and delays every response, as if that server were far away. Runs until it is killed.</summary>
-internal static class Distance
+/// <summary>
+/// Passes connections on to a port of this machine, and delays every response, as if that server were far away. Each
+/// line of its input sets another delay in milliseconds. Runs until it is killed.
+/// </summary>
+internal sealed class Distance(int target, int milliseconds)
 {
+    private static readonly BlockingCollection<Packet> underWay = [];
+    private volatile int delay = milliseconds;
+
     public static async Task<int> Run(string port, string target, string milliseconds)
     {
+        Distance distance = new(Number(target), Number(milliseconds));
+        new Thread(distance.ReadDelays) { IsBackground = true }.Start();
+        new Thread(distance.Deliver) { IsBackground = true }.Start();
         using TcpListener listener = new(IPAddress.Loopback, Number(port));
         listener.Start();
         while (true)
         {
-            _ = Relay(await listener.AcceptTcpClientAsync(), Number(target), TimeSpan.FromMilliseconds(Number(milliseconds)));
+            _ = distance.Relay(await listener.AcceptTcpClientAsync());
         }
     }
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
-    private static async Task Relay(TcpClient accepted, int target, TimeSpan delay)
+    private void ReadDelays()
+    {
+        while (Console.ReadLine() is { } line)
+        {
+            delay = Number(line);
+        }
+    }
+
+    private async Task Relay(TcpClient accepted)
     {
         using var client = accepted;
         using TcpClient server = new() { NoDelay = true };
         client.NoDelay = true;
         await server.ConnectAsync(IPAddress.Loopback, target);
-        var underWay = Channel.CreateUnbounded<(long Sent, byte[] Bytes)>();
-        _ = Receive(server.GetStream(), underWay.Writer);
-        await Task.WhenAny(client.GetStream().CopyToAsync(server.GetStream()), Deliver(underWay.Reader, client.GetStream(), delay));
+        var responses = Receive(server.GetStream(), client.GetStream());
+        await Task.WhenAny(client.GetStream().CopyToAsync(server.GetStream()), responses);
     }
 
-    private static async Task Receive(Stream from, ChannelWriter<(long Sent, byte[] Bytes)> underWay)
+    private async Task Receive(Stream from, Stream to)
     {
         var buffer = new byte[64 * 1024];
-        try
+        var sent = Task.CompletedTask;
+        while (await from.ReadAsync(buffer) is > 0 and var read)
         {
-            while (await from.ReadAsync(buffer) is > 0 and var read)
-            {
-                await underWay.WriteAsync((Stopwatch.GetTimestamp(), buffer[..read]));
-            }
+            sent = Send(sent, Travel(), buffer[..read], to);
         }
-        finally
-        {
-            underWay.Complete();
-        }
+
+        await sent;
     }
 
-    private static async Task Deliver(ChannelReader<(long Sent, byte[] Bytes)> underWay, Stream to, TimeSpan delay)
+    private static async Task Send(Task earlier, Task travel, byte[] bytes, Stream to)
     {
-        await foreach (var (sent, bytes) in underWay.ReadAllAsync())
+        await earlier;
+        await travel;
+        await to.WriteAsync(bytes);
+    }
+
+    private Task Travel()
+    {
+        if (delay == 0)
         {
-            if (delay - Stopwatch.GetElapsedTime(sent) is { Ticks: > 0 } left)
+            return Task.CompletedTask;
+        }
+
+        Packet packet = new(Stopwatch.GetTimestamp(), new());
+        underWay.Add(packet);
+        return packet.Arrived.Task;
+    }
+
+    /// <summary>A thread sleeps for the time that it asks for. Timers follow a clock that can tick only every 4 ms.</summary>
+    private void Deliver()
+    {
+        foreach (var packet in underWay.GetConsumingEnumerable())
+        {
+            var left = (int)Math.Round(delay - Stopwatch.GetElapsedTime(packet.Sent).TotalMilliseconds);
+            if (left > 0)
             {
-                await Task.Delay(left); // the time that the bytes would travel
+#pragma warning disable RS0030 // See the summary.
+                Thread.Sleep(left);
+#pragma warning restore RS0030
             }
 
-            await to.WriteAsync(bytes);
+            packet.Arrived.SetResult();
         }
     }
+
+    private sealed record Packet(long Sent, TaskCompletionSource Arrived);
 }

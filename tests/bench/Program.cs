@@ -16,8 +16,8 @@ return args switch
     ["offerings", var folder, var database] => await Offerings.Run(folder, database),
     ["selections", var folder, var small, var large, var updates] => await SelectionCosts.Run(folder, small, large, updates),
     ["mix", var address, var keyFile, var size] => await ReaderMix.Prepare(address, keyFile, size),
-    ["mix-partners", var address, var keyFile, var updates] => await ReaderMix.PreparePartners(address, keyFile, updates),
-    ["mix-writer", var address, var keyFile] => await ReaderMix.Write(address, keyFile),
+    ["mix-partners"] => await ReaderMix.PrintSelections(),
+    ["mix-writer"] => await ReaderMix.Write(),
     ["files", var folder, var database] => await FileCosts.Run(folder, database),
     ["sources", var folder, var database, var sources] => await Sources.Run(folder, database, sources),
     ["webhooks", var folder, var database, var webhooks] => await Webhooks.Run(folder, database, webhooks),
@@ -36,6 +36,6 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners ADDRESS KEYFILE UPDATES, mix-writer ADDRESS KEYFILE, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners, mix-writer, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
     return 1;
 }

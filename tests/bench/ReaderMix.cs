@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using NetworkBackend.Shared.Calendars;
@@ -45,7 +46,7 @@ internal sealed partial class ReaderMix : IDisposable
         using ReaderMix mix = new(address, keyFile);
         var size = int.Parse(multiple, CultureInfo.InvariantCulture);
         Task Each(int usual, Func<int, Task> make) => Parallel.ForAsync(
-            0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 32 }, (number, _) => new(make(number)));
+            0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 128 }, (number, _) => new(make(number)));
         await Each(Centres, mix.Centre);
         await Each(Offerings, it => mix.Offering(it, it % (size * Centres)));
         await Each(Activities, it => mix.Activity(it, it % (size * Centres)));
@@ -54,30 +55,39 @@ internal sealed partial class ReaderMix : IDisposable
         return 0;
     }
 
-    /// <summary>Publishes updates until there are so many, and prints the paths of different selections of them.</summary>
-    public static async Task<int> PreparePartners(string address, string keyFile, string updates)
+    /// <summary>Prints the paths of different selections of news.</summary>
+    public static async Task<int> PrintSelections()
     {
-        using ReaderMix mix = new(address, keyFile);
-        var feeds = await mix.client.GetFromJsonAsync<JsonElement>("/v1/feeds?limit=1");
-        var published = feeds.GetProperty("items")[0].GetProperty("entries").GetInt32();
-        await Parallel.ForAsync(
-            published, int.Parse(updates, CultureInfo.InvariantCulture), new ParallelOptions { MaxDegreeOfParallelism = 32 },
-            (number, _) => new(mix.Update(number, number % Centres)));
-
         var places = regions.Take(Centres).Select(it => $"region={it}").Concat(towns.Select(it => $"place={Uri.EscapeDataString(it)}"));
         var paths = places.SelectMany(_ => words[..Tags], (place, tag) => $"/feeds/all.rss?tag={Uri.EscapeDataString(tag)}&{place}");
         await Console.Out.WriteLineAsync(string.Join('\n', paths.Take(Selections)));
         return 0;
     }
 
-    /// <summary>Publishes updates until the process is ended.</summary>
-    public static async Task<int> Write(string address, string keyFile)
+    /// <summary>
+    /// Publishes updates where the last line of its input says: an address and a key file, or nothing for a pause. One
+    /// process serves all turns, because its start would take processor time from each.
+    /// </summary>
+    public static async Task<int> Write()
     {
-        using ReaderMix mix = new(address, keyFile);
-        using PeriodicTimer timer = new(TimeSpan.FromSeconds(1.0 / WritesASecond));
-        for (var number = 0; await timer.WaitForNextTickAsync(); number++)
+        var number = 0;
+        var next = Task.Run(Console.ReadLine);
+        while (await next is { } line)
         {
-            await mix.Update(number, number % Centres);
+            next = Task.Run(Console.ReadLine);
+            if (line.Split(' ', 2) is not [var address, var keyFile])
+            {
+                continue;
+            }
+
+            using ReaderMix mix = new(address, keyFile);
+            using PeriodicTimer timer = new(TimeSpan.FromSeconds(1.0 / WritesASecond));
+            while (!next.IsCompleted)
+            {
+                await mix.UpdateUnlessUnavailable(number);
+                number++;
+                await Task.WhenAny(next, timer.WaitForNextTickAsync().AsTask());
+            }
         }
 
         return 0;
@@ -138,6 +148,19 @@ internal sealed partial class ReaderMix : IDisposable
         owner = IdOf(centre), publish = true, texts = Texts(number, 130), tags = new[] { words[number / Centres % Tags] },
     });
 
+    /// <summary>A cluster that is still warming up can be too slow for its gateway.</summary>
+    private async Task UpdateUnlessUnavailable(int number)
+    {
+        try
+        {
+            await Update(number, number % Centres);
+        }
+        catch (HttpRequestException failure) when (failure.StatusCode == HttpStatusCode.ServiceUnavailable)
+        {
+            await Console.Error.WriteLineAsync($"A write beside the mix failed. {failure.Message}");
+        }
+    }
+
     private async Task<JsonElement> Send(HttpMethod method, string path, object body, string? condition = null)
     {
         using HttpRequestMessage request = new(method, path) { Content = JsonContent.Create(body) };
@@ -149,7 +172,8 @@ internal sealed partial class ReaderMix : IDisposable
 
         using var response = await client.SendAsync(request);
         return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonElement>()
-            : throw new InvalidOperationException($"{method} {path}: {await response.Content.ReadAsStringAsync()}");
+            : throw new HttpRequestException(
+                $"{method} {path}: {await response.Content.ReadAsStringAsync()}", inner: null, response.StatusCode);
     }
 
     private static string IdOf(int centre) => FormattableString.Invariant($"senter-{centre}");

@@ -17,7 +17,7 @@ public partial class RunningTheBenchmarks
         ["--posts"] = "one caller publishes an update, postgres",
         ["--registrations"] = "260 register in the first 0 s, none lost, in the order of arrival, postgres",
         ["--pages"] = "memory of the server after this",
-        ["--mix"] = "mix of readers beside 5 writes a second, 1 × the usual network",
+        ["--mix"] = "mix of readers on three silos and two gateways",
         ["--silos"] = "updates published a second on three silos, 1 ms to the database",
         ["--deep"] = "its last page, postgres",
         ["--responses"] = "submission of it as Docx, postgres",
