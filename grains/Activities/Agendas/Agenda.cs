@@ -28,6 +28,7 @@ internal static class Agenda
     /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
     private static IEnumerable<Occurrence> DatesOf(ImmutableArray<PlacedOffering> offerings, StandIns standIns, Period period, DateOnly today)
     {
+        var begins = period.Begins;
         for (var day = period.First.AddDays(-1); day <= period.Last;)
         {
             List<Occurrence> dates = [];
@@ -35,11 +36,11 @@ internal static class Agenda
             {
                 if (offering.MayBeOn(day))
                 {
-                    dates.AddRange(standIns.LeftOf(OfferingOccurrences.On(offering, day, today), offering.View.Id, day));
+                    dates.AddRange(standIns.LeftOf(offering.DatesOn(day, today), offering.View.Id, day));
                 }
             }
 
-            foreach (var date in dates.OrderBy(it => it.Cursor, Order))
+            foreach (var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, Order))
             {
                 yield return date;
             }

@@ -13,6 +13,12 @@ internal sealed class PlacedOffering
 {
     private const int AllWeekdays = 0b111_1111;
 
+    /// <summary>A week, and the day before it, whose dates can last past midnight.</summary>
+    private const int DaysKept = 8;
+
+    /// <summary>By their distance from yesterday. Concurrent readers may compute a day twice.</summary>
+    private readonly KeptDay?[] kept = new KeptDay?[DaysKept];
+
     /// <summary>A bit for each weekday on which it can have a date.</summary>
     private readonly int weekdays;
 
@@ -53,6 +59,25 @@ internal sealed class PlacedOffering
     /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
     public bool MayBeOn(DateOnly day) => (weekdays & (1 << (int)day.DayOfWeek)) != 0;
 
+    /// <summary>The dates that start on a day. Those of the coming week are kept, because most pages need them.</summary>
+    public IEnumerable<Occurrence> DatesOn(DateOnly day, DateOnly today)
+    {
+        var index = day.DayNumber - today.DayNumber + 1;
+        if (index is < 0 or >= DaysKept)
+        {
+            return OfferingOccurrences.On(this, day, today);
+        }
+
+        var known = kept[index];
+        if (known is null || known.Day != day)
+        {
+            known = new(day, [.. OfferingOccurrences.On(this, day, today)]);
+            kept[index] = known;
+        }
+
+        return known.Dates;
+    }
+
     /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
     public DateOnly? PossibleFrom(DateOnly day)
     {
@@ -64,6 +89,8 @@ internal sealed class PlacedOffering
 
     /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>
     public bool IsInDoubt(DateOnly today) => View.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
+
+    private sealed record KeptDay(DateOnly Day, IReadOnlyList<Occurrence> Dates);
 }
 
 /// <summary>The dates of an offering, each with its state. Pure.</summary>

@@ -98,6 +98,18 @@ public class ListingWhatIsOn
         Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.Of(new(extra, Centre), [], Now).Others).Day);
     }
 
+    [Fact]
+    public void gives_the_same_dates_from_memory_as_the_days_pass()
+    {
+        PlacedOffering offering = new(Cafe, Centre);
+        foreach (var today in Enumerable.Range(0, 400).Select(Tuesday.AddDays))
+        {
+            Assert.All(Enumerable.Range(-2, 11).Select(today.AddDays), day => Assert.Equal(
+                OfferingOccurrences.On(offering, day, today).Select(it => (it.Id, it.State)),
+                offering.DatesOn(day, today).Select(it => (it.Id, it.State))));
+        }
+    }
+
     [Theory, InlineData(1, 30), InlineData(20, 30), InlineData(-30, -1), InlineData(-30, 30)]
     public void has_an_activity_in_its_offerings_calendar_also_outside_the_period(int firstDay, int lastDay)
     {
