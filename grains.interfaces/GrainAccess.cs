@@ -13,7 +13,8 @@ using NetworkBackend.Requests;
 namespace NetworkBackend;
 
 /// <summary>
-/// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses hexadecimal keys as numbers (ADR 3).
+/// Resolves grains from their ids. Every key has a prefix that no number or GUID has, because grain storage parses
+/// hexadecimal keys as numbers (docs/design/storage.md#ids-and-names).
 /// </summary>
 public static class GrainAccess
 {

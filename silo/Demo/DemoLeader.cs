@@ -7,7 +7,9 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>The ordinary person who leads the example centres, and the link that signs them in (ADR 62).</summary>
+/// <summary>
+/// The ordinary person who leads the example centres, and the link that signs them in (docs/design/site.md#the-demo).
+/// </summary>
 internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, TimeProvider clock)
 {
     private const string GrantStep = "lead";

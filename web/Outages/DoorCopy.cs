@@ -9,7 +9,8 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Outages;
 
 /// <summary>
-/// What a gateway keeps, so that it can say where to go while it reaches no data (ADR 51). It only looks up what a grain has computed. Immutable.
+/// What a gateway keeps, so that it can say where to go while it reaches no data
+/// (docs/design/site.md#doors-during-an-outage). It only looks up what a grain has computed. Immutable.
 /// </summary>
 /// <param name="Directory">A context with the names of centres and networks.</param>
 /// <param name="Forecast">The doors.</param>

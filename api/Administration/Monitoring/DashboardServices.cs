@@ -5,7 +5,9 @@ using Orleans.Serialization.Configuration;
 
 namespace NetworkBackend.Api.Monitoring;
 
-/// <summary>Adds Orleans' dashboard to a process, or keeps it out (ADR 52).</summary>
+/// <summary>
+/// Adds Orleans' dashboard to a process, or keeps it out (docs/design/cluster.md#what-operators-see).
+/// </summary>
 internal static class DashboardServices
 {
     /// <summary>Call it after the silo or the client has been added.</summary>

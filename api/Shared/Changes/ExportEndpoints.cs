@@ -9,7 +9,8 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Changes;
 
 /// <summary>
-/// Maps the endpoints of exports, which contain all public resources as of one position. Nothing is stored: each part is created on request (ADR 26).
+/// Maps the endpoints of exports, which contain all public resources as of one position. Nothing is stored: each part
+/// is created on request (docs/design/feeds.md#exports).
 /// </summary>
 internal sealed class ExportEndpoints : IEndpoints
 {

@@ -9,7 +9,7 @@ namespace NetworkBackend.Evaluations;
 
 /// <summary>
 /// The anonymous evaluation of an activity by its participants. Keyed by <see cref="ActivityId"/>. Results appear only after it has closed, all at once, and
-/// never for fewer than k answers (ADR 19).
+/// never for fewer than k answers (docs/design/privacy.md#evaluations).
 /// </summary>
 [Alias("evaluation"), GrainKey<ActivityId>('a')]
 public interface IEvaluationGrain : IActsWhenDue

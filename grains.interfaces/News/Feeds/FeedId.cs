@@ -36,7 +36,10 @@ public readonly partial record struct FeedId(string Value)
     /// <summary>Returns the public feed of a network.</summary>
     public static FeedId OfNetwork(NetworkId network) => new($"networks/{network.Value}");
 
-    /// <summary>Returns the feed for a network's members only. Its existence is hidden from everybody else (ADR 8).</summary>
+    /// <summary>
+    /// Returns the feed for a network's members only. Its existence is hidden from everybody else
+    /// (docs/design/feeds.md#feeds-for-members).
+    /// </summary>
     public static FeedId OfMembers(NetworkId network) => new($"networks/{network.Value}/members");
 
     /// <summary>Returns the feed of a recovery topic.</summary>

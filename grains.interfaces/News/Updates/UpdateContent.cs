@@ -12,7 +12,9 @@ public enum Audience
     /// <summary>Everybody.</summary>
     Public,
 
-    /// <summary>The members of its networks, its owner, and the invited centres (ADR 8).</summary>
+    /// <summary>
+    /// The members of its networks, its owner, and the invited centres (docs/design/feeds.md#feeds-for-members).
+    /// </summary>
     Members,
 }
 

@@ -39,8 +39,9 @@ public enum ErasedBy
 }
 
 /// <summary>
-/// Declares a text, or a list of texts, that people write (ADR 53). For a record <c>X</c>, the compiler derives
-/// <c>XFields</c> with a <see cref="TextField{T}"/> for each one, and <c>XLimits</c> with constants for attributes.
+/// Declares a text, or a list of texts, that people write (docs/design/code.md#a-text-is-declared-once). For a record
+/// <c>X</c>, the compiler derives <c>XFields</c> with a <see cref="TextField{T}"/> for each one, and <c>XLimits</c>
+/// with constants for attributes.
 /// </summary>
 /// <param name="maxLength">The maximum length, in UTF-16 code units.</param>
 /// <param name="erasedBy">What erases it.</param>

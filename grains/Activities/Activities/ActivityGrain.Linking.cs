@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who gets which private link, and what ends it (ADR 43).</summary>
+/// <summary>Who gets which private link, and what ends it (docs/design/access.md#private-links).</summary>
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation)

@@ -9,7 +9,8 @@ namespace NetworkBackend.Evaluations;
 
 /// <summary>
 /// Lets each participant answer once, without a link between an answer and the person. A code contains its own proof of validity, so codes are not stored. Used
-/// codes and registrations are stored separately from the answers, and only until the evaluation closes (ADR 19).
+/// codes and registrations are stored separately from the answers, and only until the evaluation closes
+/// (docs/design/privacy.md#evaluations).
 /// </summary>
 internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel) : ISingleton
 {

@@ -8,8 +8,9 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>
-/// Creates the deliveries of webhooks with a selection. It notes which items each has, to tell when one leaves (ADR 58).
-/// It only returns statements, so that they are written in one transaction with the caller's position.
+/// Creates the deliveries of webhooks with a selection. It notes which items each has, to tell when one leaves
+/// (docs/design/feeds.md#webhooks-with-a-selection). It only returns statements, so that they are written in one
+/// transaction with the caller's position.
 /// </summary>
 internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources resources, NewsSelector news, TimeProvider clock) : ISingleton
 {

@@ -6,7 +6,8 @@ namespace NetworkBackend.Pictures;
 
 /// <summary>
 /// A picture's new alternative text, written in the transaction of the command that shows the picture. A message in the
-/// picture's outbox is written with it, so that feeds and caches follow also after a crash (ADR 64).
+/// picture's outbox is written with it, so that feeds and caches follow also after a crash
+/// (docs/design/texts.md#attachments).
 /// </summary>
 internal sealed class AltTextChange
 {

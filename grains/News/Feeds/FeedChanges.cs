@@ -7,7 +7,8 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds;
 
 /// <summary>
-/// Derives the events of feeds from those of an update. Both are recorded in one transaction (ADR 27). Pure.
+/// Derives the events of feeds from those of an update. Both are recorded in one transaction
+/// (docs/design/feeds.md#feeds-change-with-their-updates). Pure.
 /// </summary>
 internal static class FeedChanges
 {

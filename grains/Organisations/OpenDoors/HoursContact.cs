@@ -4,7 +4,8 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>
 /// A centre's one telephone number and one address, as its opening hours show and change them. The profile owns both. Hours from an earlier release may
-/// have their own, which are shown until somebody changes or confirms one (ADR 47). Pure.
+/// have their own, which are shown until somebody changes or confirms one
+/// (docs/design/site.md#telephone-number-and-address). Pure.
 /// </summary>
 internal static class HoursContact
 {

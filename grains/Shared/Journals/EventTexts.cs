@@ -5,7 +5,8 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
 /// The texts that people wrote, in the events of an aggregate. They are stored beside the event log, so that they can be erased while the hash chain stays
-/// valid (ADR 37). Whoever reads events gets them with their texts, or with empty ones if they were erased.
+/// valid (docs/design/privacy.md#texts-beside-events). Whoever reads events gets them with their texts, or with empty
+/// ones if they were erased.
 /// </summary>
 internal sealed class EventTexts
 {

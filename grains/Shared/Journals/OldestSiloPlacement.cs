@@ -5,7 +5,8 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>
 /// Activates a grain on the silo that has run longest. For grains that write to the same stream, as all updates do to the feed of all: they commit one after
-/// another wherever they are, but only those on one silo can share a commit (ADR 48).
+/// another wherever they are, but only those on one silo can share a commit
+/// (docs/design/storage.md#the-time-under-the-lock).
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class OnOldestSiloAttribute() : PlacementAttribute(new OldestSiloPlacement());

@@ -4,9 +4,9 @@ using NetworkBackend.Shared.Search.Words;
 namespace NetworkBackend.UnsavedTexts;
 
 /// <summary>
-/// Takes what was erased out of a copy that somebody was editing, and leaves their own work (ADR 54). A word goes if
-/// no remaining text has it, and it either looks like a name, an address or a number, or stands beside the same word as in an
-/// erased text. Pure.
+/// Takes what was erased out of a copy that somebody was editing, and leaves their own work
+/// (docs/design/privacy.md#copies-of-erased-texts). A word goes if no remaining text has it, and it either looks like a
+/// name, an address or a number, or stands beside the same word as in an erased text. Pure.
 /// </summary>
 internal sealed partial class ErasedWords
 {

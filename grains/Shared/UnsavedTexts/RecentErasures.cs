@@ -15,7 +15,7 @@ internal interface IErasuresKey
 
 /// <summary>
 /// Keeps a page that was open during an erasure from storing the erased words again. It recognises the page and the words by
-/// digests with a key that is not in the database (ADR 54).
+/// digests with a key that is not in the database (docs/design/privacy.md#copies-of-erased-texts).
 /// </summary>
 internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, TimeProvider clock) : ISingleton
 {

@@ -5,8 +5,9 @@ using Microsoft.AspNetCore.Connections;
 namespace NetworkBackend.Silo.Engine.Probes;
 
 /// <summary>
-/// Responds to probes on a silo's gateway port, before Orleans sees the connection (ADR 50). The gateway sends four bytes. The silo responds with its
-/// name and the names of the dead, one in each line, and an empty line. It needs neither a grain nor the database for that.
+/// Responds to probes on a silo's gateway port, before Orleans sees the connection (docs/design/cluster.md#probes). The
+/// gateway sends four bytes. The silo responds with its name and the names of the dead, one in each line, and an empty
+/// line. It needs neither a grain nor the database for that.
 /// </summary>
 internal static class ProbeResponder
 {

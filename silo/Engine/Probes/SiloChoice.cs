@@ -3,7 +3,9 @@ using System.Net;
 
 namespace NetworkBackend.Silo.Engine.Probes;
 
-/// <summary>Which silos a gateway uses, decided anew after each round of probes (ADR 50).</summary>
+/// <summary>
+/// Which silos a gateway uses, decided anew after each round of probes (docs/design/cluster.md#probes).
+/// </summary>
 internal sealed record SiloChoice
 {
     /// <summary>As long as a call may take: a silo that is slower is of no use anyway.</summary>

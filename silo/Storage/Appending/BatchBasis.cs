@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Appending;
 
 /// <summary>
 /// What a batch builds on: the end of the event log, and the events whose hashes its own include. It is read in the round trip that takes the lock, or assumed
-/// from what this process wrote last (ADR 48).
+/// from what this process wrote last (docs/design/storage.md#the-time-under-the-lock).
 /// </summary>
 internal sealed class BatchBasis
 {

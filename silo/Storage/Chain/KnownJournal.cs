@@ -7,7 +7,7 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <summary>
 /// Detects a database that was replaced by an older copy, after a restore or a failover to an outdated standby. It compares the event log with what is known
 /// outside of the database: the anchors, and the newest event that this process found at its start or recorded itself
-/// (ADR 7).
+/// (docs/design/storage.md#restores).
 /// </summary>
 internal sealed partial class KnownJournal(
     StorageOptions options, IDatabase database, Anchors anchors, SiloEpoch siloEpoch, ILogger<KnownJournal> log)

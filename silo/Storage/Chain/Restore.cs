@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>
 /// Detects at the start that the database was replaced by an older copy. Followers of changes may have seen events that no longer exist, so a new epoch has to
-/// begin, which makes them resync (ADR 7).
+/// begin, which makes them resync (docs/design/storage.md#restores).
 /// </summary>
 internal sealed class Restore(
     StorageOptions options, IDatabase database, DatabaseClaim claim, RestoreDue due, RestoreErasures erasures,

@@ -6,7 +6,9 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <param name="RunningSilos">The number of processes that already use the database.</param>
 internal sealed record ConnectionLimits(int Available, bool IsBehindPooler, int RunningSilos);
 
-/// <summary>The most connections of a process, beside the one for its lock (ADR 60).</summary>
+/// <summary>
+/// The most connections of a process, beside the one for its lock (docs/design/cluster.md#connections).
+/// </summary>
 internal sealed record PoolSizes(int Reads, int Writes)
 {
     /// <summary>PgBouncer's <c>default_pool_size</c>.</summary>

@@ -30,7 +30,9 @@ internal sealed record StoredLinks(StoredLink Own, StoredLink Seat, LinkKind Mai
     public StoredLink this[LinkKind kind] => kind == LinkKind.Own ? Own : Seat;
 }
 
-/// <summary>Derives the codes of private links from a secret. They are stored nowhere (ADR 43).</summary>
+/// <summary>
+/// Derives the codes of private links from a secret. They are stored nowhere (docs/design/access.md#private-links).
+/// </summary>
 /// <param name="digest">A keyed hash, in hexadecimal digits.</param>
 internal sealed class PrivateLinks(Func<string, string> digest)
 {

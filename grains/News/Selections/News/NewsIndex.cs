@@ -4,7 +4,10 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Selections.News;
 
-/// <summary>The labels of all updates of a feed, ordered by when they got them (ADR 57). Immutable: a change replaces a few blocks.</summary>
+/// <summary>
+/// The labels of all updates of a feed, ordered by when they got them (docs/design/feeds.md#selections). Immutable: a
+/// change replaces a few blocks.
+/// </summary>
 internal sealed record NewsIndex
 {
     private const int MostRecent = 1000;

@@ -8,7 +8,9 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Tests.Search;
 
-/// <summary>A database whose texts a program took apart that knew words otherwise (ADR 20).</summary>
+/// <summary>
+/// A database whose texts a program took apart that knew words otherwise (docs/design/feeds.md#search).
+/// </summary>
 public class TakingTextsApartAnew
 {
     private static readonly CancellationToken none = CancellationToken.None;
