@@ -82,12 +82,16 @@ internal sealed partial class ReaderMix : IDisposable
 
             using ReaderMix mix = new(address, keyFile);
             using PeriodicTimer timer = new(TimeSpan.FromSeconds(1.0 / WritesASecond));
+            List<Task> writes = [];
             while (!next.IsCompleted)
             {
-                await mix.UpdateUnlessUnavailable(number);
+                // Not awaited: a slow server would get fewer writes, and keep its cache longer.
+                writes.Add(mix.UpdateUnlessUnavailable(number));
                 number++;
                 await Task.WhenAny(next, timer.WaitForNextTickAsync().AsTask());
             }
+
+            await Task.WhenAll(writes);
         }
 
         return 0;
