@@ -9,6 +9,7 @@ using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
+using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.UnsavedTexts;
 using Orleans.Configuration;
@@ -28,6 +29,7 @@ internal static partial class GrainServices
         services.AddSingleton(typeof(RemovalLog<,>));
         services.TryAddSingleton(ClockLimits.Usual);
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
+        services.AddSingleton<ISearchWarnings, ActivitySearchWarnings>();
         services.AddSingleton<IHouseSource>(it => it.GetRequiredService<AgendaSourcesCopy>());
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());

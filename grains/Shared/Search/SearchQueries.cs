@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using NetworkBackend.Activities;
-using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
 using NetworkBackend.Search;
@@ -16,8 +14,8 @@ namespace NetworkBackend.Shared.Search;
 /// <remarks>Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.</remarks>
 [GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(
-    IReadModel readModel, ISearchIndex index, IEnumerable<IConcept> concepts, AgendaSourcesCopy agenda,
-    TimeProvider clock) : Grain, ISearchQueries
+    IReadModel readModel, ISearchIndex index, IEnumerable<IConcept> concepts, ISearchWarnings warnings)
+    : Grain, ISearchQueries
 {
     public Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation) =>
         Find(by, selection, after, limit, admitsMembers: selection is not { Members: [], Networks: [] }, cancellation);
@@ -49,38 +47,10 @@ internal sealed class SearchQueries(
             }
         }
 
-        if (rows.Count == 0)
-        {
-            return [];
-        }
-
         var texts = await Texts(rows, cancellation);
-        var sources = await agenda.Current(cancellation);
         Snippets snippets = new(wanted);
-        var found = rows.Select(it => Show(it, texts, snippets, selection.Language) with
-        {
-            Days = DaysOf(it, sources),
-        });
-        return [.. found];
-    }
-
-    /// <summary>The index cannot hold these states, because they depend on houses and on the time.</summary>
-    private ImmutableArray<Occurrence> DaysOf(FoundRow row, AgendaSources sources)
-    {
-        ActivityId? id = row.Kind switch
-        {
-            ThingKind.Activity => new ActivityId(row.Id),
-            ThingKind.Update => sources.AnnouncedBy(new(row.Id)),
-            _ => null,
-        };
-        if (id is null || sources.Listed(id.Value) is not { } activity)
-        {
-            return [];
-        }
-
-        var now = clock.GetUtcNow();
-        ImmutableArray<Occurrence> days = [.. ActivityOccurrences.Of(activity, now).Where(it => it.MattersAt(now))];
-        return days.All(it => it.State == OccurrenceState.On) ? [] : days;
+        var hits = rows.Select(it => Show(it, texts, snippets, selection.Language));
+        return await warnings.AddTo([.. hits], cancellation);
     }
 
     private static IEnumerable<Clause> Labels(Selection selection) =>

@@ -1,0 +1,10 @@
+using System.Collections.Immutable;
+using NetworkBackend.Search;
+
+namespace NetworkBackend.Shared.Search;
+
+/// <summary>Adds the warnings that the index cannot hold, because they depend on other items and on the time.</summary>
+internal interface ISearchWarnings
+{
+    Task<ImmutableArray<FoundThing>> AddTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation);
+}
