@@ -297,7 +297,7 @@ compare_archives() {
   portable() { first_response portable; }
   in_turn compiled portable
   row "first response from the archive for Linux x64, sqlite" "$here ms" "portable archive: $there ms" \
-    "$(ratio "$by" 1) × the time"
+    "$(with_spread) × the time"
 }
 
 # The event store compared with pgbench, with 32 clients.

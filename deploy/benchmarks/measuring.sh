@@ -4,7 +4,7 @@
 
 # Runs wrk, and fails with its report if a request did. A cold server can need longer than wrk's own limit of two seconds.
 checked_wrk() {
-  if ! wrk --timeout 30s "$@" >"$work/wrk" 2>&1 || grep -qE 'Non-2xx|Socket errors' "$work/wrk"; then
+  if ! wrk --timeout 30s "$@" >"$work/wrk" 2>&1 || grep -qE "${failed_requests:-Non-2xx|Socket errors}" "$work/wrk"; then
     echo "Requests failed: wrk $*" >&2
     cat "$work/wrk" >&2
     return 1

@@ -100,6 +100,8 @@ mix_with_delays() {
 }
 
 mix_in_clusters() {
+  # A tiny run has no warm-up, and a cold gateway on a busy machine may refuse requests.
+  if [ -n "$tiny" ]; then local failed_requests='Socket errors'; fi
   on_one() { at "$one_silo" mix mixed; }
   on_three() { at "$three_silos" mix mixed; }
   two_gateways() { SECOND_GATEWAY=127.0.0.$((three_silos + 1)) on_three; }

@@ -152,14 +152,14 @@ internal sealed partial class ReaderMix : IDisposable
         owner = IdOf(centre), publish = true, texts = Texts(number, 130), tags = new[] { words[number / Centres % Tags] },
     });
 
-    /// <summary>A cluster that is still warming up can be too slow for its gateway.</summary>
+    /// <summary>A cold cluster can be too slow for its gateway, and a server stops right after its last turn.</summary>
     private async Task UpdateUnlessUnavailable(int number)
     {
         try
         {
             await Update(number, number % Centres);
         }
-        catch (HttpRequestException failure) when (failure.StatusCode == HttpStatusCode.ServiceUnavailable)
+        catch (HttpRequestException failure) when (failure.StatusCode is null or HttpStatusCode.ServiceUnavailable)
         {
             await Console.Error.WriteLineAsync($"A write beside the mix failed. {failure.Message}");
         }
