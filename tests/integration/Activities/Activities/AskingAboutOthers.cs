@@ -81,7 +81,7 @@ public class AskingAboutOthers
             }));
         }
 
-        /// <summary>What is read of registrations and persons while something is done; what polls beside it reads other tables.</summary>
+        /// <summary>What is read of registrations and persons while something is done, without background work.</summary>
         public async Task<string[]> During(Func<Task> act)
         {
             lock (_sent)
@@ -89,6 +89,7 @@ public class AskingAboutOthers
                 _sent.Clear();
             }
 
+            RequestContext.Set(nameof(CountedReads), true);
             await act();
             lock (_sent)
             {
@@ -103,7 +104,10 @@ public class AskingAboutOthers
         {
             lock (_sent)
             {
-                _sent.Add(statement.Sql);
+                if (RequestContext.Get(nameof(CountedReads)) is not null)
+                {
+                    _sent.Add(statement.Sql);
+                }
             }
 
             return _behind!.Query(statement, view, cancellation);
