@@ -71,7 +71,7 @@ internal sealed partial class DatabaseClaim(
     /// <exception cref="StorageException">This process has lost the database.</exception>
     public void Demand(JournalEnd end)
     {
-        if ((known.Contradiction(end) ?? Unless(end.Holder == name)) is { } sentence)
+        if ((known.Contradiction(end) ?? ObjectionTo(end.Holder)) is { } sentence)
         {
             if (end.Doubt is not null && !options.Alone)
             {
@@ -92,7 +92,13 @@ internal sealed partial class DatabaseClaim(
         ending.Dispose();
     }
 
-    private static string? Unless(bool isOurs) => isOurs ? null : Taken;
+    /// <summary>Another silo can mark lost commits just after this one has compared its events.</summary>
+    private string? ObjectionTo(string? holder) => holder switch
+    {
+        CommitLoss.Holder => CommitLoss.Sentence,
+        _ when holder == name => null,
+        _ => Taken,
+    };
 
     private async Task StopOthers()
     {
@@ -165,7 +171,12 @@ internal sealed partial class DatabaseClaim(
         var sentence = Taken;
         try
         {
-            return sentence = again is null ? Taken : await known.Contradiction(ending.Token) ?? Unless(await IsOurs());
+            if (again is not null)
+            {
+                sentence = await known.Contradiction(ending.Token) ?? ObjectionTo(await ReadHolder());
+            }
+
+            return sentence;
         }
         finally
         {
@@ -176,9 +187,12 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    /// <summary>True if no other process has owned the database in the meantime.</summary>
-    private async Task<bool> IsOurs() =>
-        await database.Read(Statement.Of($"SELECT holder FROM journal_head"), row => row.Text("holder"), ending.Token) is [var one] && one == name;
+    private async Task<string?> ReadHolder()
+    {
+        var query = Statement.Of($"SELECT holder FROM journal_head");
+        var holders = await database.Read(query, row => row.Text("holder"), ending.Token);
+        return holders.SingleOrDefault();
+    }
 
     /// <summary>Retries for a while, because PostgreSQL needs a moment to notice that a process has ended.</summary>
     private async Task<IProcessLock?> Try(CancellationToken cancellation)
