@@ -4,6 +4,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>What names a person and their health, or how to reach them, is published only after a question.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class AskingAboutPersonalData(RunningGateway gateway)
 {
     internal const string Question = "Kan alle lese dette?";

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Two people open the same form, and both save.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ChangingTheSame(RunningGateway gateway)
 {
     [Fact]

@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Webhooks;
 namespace NetworkBackend.Tests.Desk;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ConnectingAProgram(RunningGateway gateway)
 {
     [Theory]

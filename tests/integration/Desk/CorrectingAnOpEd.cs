@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Networks;
 namespace NetworkBackend.Tests.Desk;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class CorrectingAnOpEd(RunningGateway gateway)
 {
     private const string Name = "Gunnvor";

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>The pictures of an update, in a browser without scripts.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class EditingAGallery(RunningGateway gateway)
 {
     private const string Save = "Lagre endringen";

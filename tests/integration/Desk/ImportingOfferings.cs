@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A centre has its week in Excel, and wants it on the site.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class ImportingOfferings(RunningGateway gateway)
 {
     private const string List = "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";

@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>A name leaves a text, and the rest stays.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class TakingOutAName(RunningGateway gateway)
 {
     private const string Named = "Du møter Navngitt i døra.", Unnamed = "Du møter oss i døra.";

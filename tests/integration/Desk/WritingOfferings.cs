@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>Staff write what their centre has every week.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class WritingOfferings(RunningGateway gateway)
 {
     private static readonly (string, object?)[] cafe = [("tittel-nb", "Kafé"), ("dag-0", "torsdag"), ("kl-fra-0", "18:00"), ("kl-til-0", "20:00")];

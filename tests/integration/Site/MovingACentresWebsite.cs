@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>Each centre has a website of its own, with the same names for other things.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 {
     private readonly string folder = Directory.CreateTempSubdirectory("wordpress-").FullName;

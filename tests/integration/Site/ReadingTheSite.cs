@@ -8,6 +8,7 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>The public site as visitors meet it, over HTTP.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ReadingTheSite(RunningGateway gateway)
 {
     private static readonly (string, string) browser = ("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8");

@@ -8,6 +8,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Activities;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class CorrectingAnActivity(RunningGateway gateway)
 {
     private static readonly (string, string) any = ("If-Match", "*");

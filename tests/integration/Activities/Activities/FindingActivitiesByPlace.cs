@@ -4,6 +4,7 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Activities;
 
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class FindingActivitiesByPlace(RunningGateway gateway)
 {
     private static readonly (string, string) anyVersion = ("If-Match", "*");

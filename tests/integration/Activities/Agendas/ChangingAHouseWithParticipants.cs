@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>Ola has signed up for a course in a centre's house on Tuesday 3 March 2099.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ChangingAHouseWithParticipants(RunningGateway gateway)
 {
     private const string Question = "Endringen gjelder folk som er påmeldt (1)", Tell = "Lagre og gi beskjed";

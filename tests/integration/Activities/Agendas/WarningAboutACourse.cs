@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>A course meets in its centre's house on three Thursdays.</summary>
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class WarningAboutACourse(RunningGateway gateway)
 {
     private static readonly (string, string) anyVersion = ("If-Match", "*");

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Files;
 
 /// <summary>Pages of the site have files, too, such as statutes and forms.</summary>
 [Collection("desk")]
+[Trait("Size", "rest")]
 public class AttachingFilesToPages(RunningGateway gateway)
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Centres;
 
 /// <summary>An operator closes a centre that has ended, or whose name was misspelt.</summary>
 [Collection("site")]
+[Trait("Size", "rest")]
 public class ClosingACentreForGood(RunningGateway gateway)
 {
     [Fact]

@@ -8,6 +8,7 @@ using static NetworkBackend.Tests.Networks.SmallNetwork;
 namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
+[Trait("Size", "rest")]
 public class BelongingToANetwork(RunningGateway gateway)
 {
     [Fact]

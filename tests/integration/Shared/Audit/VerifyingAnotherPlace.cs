@@ -9,6 +9,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Tests.Audit;
 
 /// <summary>Places in a verification are no secret, so anybody can make one: it must lead nowhere else than the stream that was asked for.</summary>
+[Trait("Size", "rest")]
 public class VerifyingAnotherPlace
 {
     [Fact]

@@ -9,6 +9,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Search;
 
 /// <summary>Both databases find what the terms say, in the order that the tiers and the dates say, whatever came, changed and went before.</summary>
+[Trait("Size", "rest")]
 public class FindingInADatabase
 {
     private static readonly CancellationToken none = CancellationToken.None;
