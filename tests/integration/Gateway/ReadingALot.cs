@@ -10,6 +10,18 @@ namespace NetworkBackend.Tests.Gateway;
 public class CrowdedGateway : RunningGateway
 {
     internal override GatewayOptions Options => new() { RequestsAtOnce = 4, RequestsWaiting = 4 };
+
+    /// <summary>Repeats a refused request. Others hold a slot for a moment, also those that give it up to wait.</summary>
+    internal static async Task<Reply> Admitted(Func<Task<Reply>> send)
+    {
+        Reply? reply = null;
+        await Waiting.Until(async () =>
+        {
+            reply = await send();
+            return reply.Status != 503;
+        });
+        return reply!;
+    }
 }
 
 public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>

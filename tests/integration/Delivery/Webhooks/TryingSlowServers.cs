@@ -21,10 +21,12 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
         List<Task<Reply>> trials = [];
         for (var i = 0; i < Many; i++)
         {
-            trials.Add(editor.Post($"{await Registered(editor, slow)}/test", null));
+            var webhook = await Registered(editor, slow);
+            trials.Add(CrowdedGateway.Admitted(() => editor.Post($"{webhook}/test", null)));
         }
 
-        Assert.Equal("delivered", (await other.Post($"{there}/test", null)).IsStatus(200).Text("state"));
+        var tried = await CrowdedGateway.Admitted(() => other.Post($"{there}/test", null));
+        Assert.Equal("delivered", tried.IsStatus(200).Text("state"));
         Assert.DoesNotContain(trials, it => it.IsCompleted);
         never.SetResult(204);
         Assert.All(await Task.WhenAll(trials), it => it.IsStatus(200));
@@ -44,6 +46,10 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
         Assert.Equal([200, 409], (await Task.WhenAll(both)).Select(it => it.Status).Order());
     }
 
-    private static async Task<string> Registered(Client editor, Receiver at) =>
-        $"/v1/webhooks/{(await editor.Post("/v1/webhooks", new { url = at.Address(), types = new[] { "centre.changed" } })).IsStatus(201).Text("id")}";
+    private static async Task<string> Registered(Client editor, Receiver at)
+    {
+        var webhook = new { url = at.Address(), types = new[] { "centre.changed" } };
+        var registered = await CrowdedGateway.Admitted(() => editor.Post("/v1/webhooks", webhook));
+        return $"/v1/webhooks/{registered.IsStatus(201).Text("id")}";
+    }
 }

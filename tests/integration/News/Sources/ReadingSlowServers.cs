@@ -20,8 +20,9 @@ public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<C
         List<Task<Reply>> polls = [];
         for (var i = 0; i < 10; i++)
         {
-            polls.Add(editor.Post($"/v1/sources/{source}/poll", null));
-            (await gateway.Public.Get($"/v1/centres/{centre}")).IsStatus(200);
+            polls.Add(CrowdedGateway.Admitted(() => editor.Post($"/v1/sources/{source}/poll", null)));
+            var read = await CrowdedGateway.Admitted(() => editor.Get($"/v1/centres/{centre}"));
+            read.IsStatus(200);
         }
 
         Assert.DoesNotContain(polls, it => it.IsCompleted);
