@@ -12,6 +12,13 @@ internal sealed record Place(string Name, string Area, double Latitude, double L
     /// <summary>The name with the area, e.g. <c>Våler, Østfold</c>.</summary>
     public string FullName => $"{Name}, {Area}";
 
+    /// <summary>Most places are too far north or south, which takes no trigonometry to find out.</summary>
+    public bool IsWithin(double kilometres, Place other)
+    {
+        var northward = RadiusOfTheEarth * double.DegreesToRadians(other.Latitude - Latitude);
+        return Math.Abs(northward) <= kilometres && DistanceTo(other) <= kilometres;
+    }
+
     /// <summary>The distance in kilometres as the crow flies (haversine formula).</summary>
     public double DistanceTo(Place other)
     {

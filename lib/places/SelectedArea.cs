@@ -30,7 +30,7 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
         names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.Named(it)).Distinct()]);
 
     public bool Contains(Place? place) => place is not null
-        && (Around.Any(it => it.Place.DistanceTo(place) <= Whereabouts.Reach)
+        && (Around.Any(it => it.Place.IsWithin(Whereabouts.Reach, place))
             || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.All.CountyOf(place))));
 
     /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>

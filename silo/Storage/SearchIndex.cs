@@ -188,9 +188,16 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         Clause.Term it => $"\"{it.Text}\"",
         Clause.Beginning it => $"\"{it.Text}\" *",
         Clause.Phrase it => $"\"{string.Join(' ', it.Terms)}\"",
-        Clause.All it => $"({string.Join(" AND ", it.Of.Select(Sqlite))})",
+        Clause.All it => $"({string.Join(" AND ", it.Of.Select(KeptTogether))})",
         Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Sqlite))})",
         Clause.Except it => $"({Sqlite(it.What)} NOT {Sqlite(it.Without)})",
         _ => throw new ArgumentOutOfRangeException(nameof(clause)),
     };
+
+    /// <summary>
+    /// FTS5 flattens nested conjunctions, and then looks up every match of one word in the long list of public
+    /// documents. Excluding a term that no document has makes it compare the words with each other first.
+    /// </summary>
+    private static string KeptTogether(Clause clause) =>
+        clause is Clause.All ? $"({Sqlite(clause)} NOT \"0\")" : Sqlite(clause);
 }

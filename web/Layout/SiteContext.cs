@@ -44,10 +44,8 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     /// <summary>Regions that were renamed or merged. Selections still take them.</summary>
     public ImmutableArray<string> FormerRegions { get; init; } = [];
 
-    /// <summary>Member organisations, by name. Centres are not included.</summary>
-    public IEnumerable<(OrganisationId Id, string Name)> Partners =>
-        Names.ExceptBy(Centres.Concat(ClosedCentres).Select(it => it.Id), it => it.Key).Select(it => (it.Key, it.Value))
-            .OrderBy(it => it.Value, NorwegianOrder.Names);
+    /// <summary>Member organisations, by name. Centres are not included. Empty during an outage.</summary>
+    public IEnumerable<(OrganisationId Id, string Name)> Partners { get; init; } = [];
 
     /// <summary>The telephone numbers of member organisations.</summary>
     public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } = ImmutableDictionary<OrganisationId, string?>.Empty;

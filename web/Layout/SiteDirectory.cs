@@ -23,7 +23,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     {
         var names = await Current(at, cancellation);
         at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
-        at = at with { MemberTelephones = names.MemberTelephones };
+        at = at with { Partners = names.Partners, MemberTelephones = names.MemberTelephones };
         return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
     }
 
@@ -60,9 +60,10 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var logos = centres.Select(it => (it.Id, it.Profile.Logo)).Concat((await members).Select(it => (it.Id, it.Profile.Logo)));
         var networkLogos = (await networks).Select(it => (it.Id, it.Profile.Logo));
         var telephones = (await members).ToImmutableDictionary(it => it.Id, it => it.Profile.Telephone);
+        var partners = (await members).Select(it => (it.Id, it.Profile.Name)).OrderBy(it => it.Name, NorwegianOrder.Names);
         return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
             await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation),
-            await Find(logos, cancellation), await Find(networkLogos, cancellation), telephones);
+            await Find(logos, cancellation), await Find(networkLogos, cancellation), telephones, [.. partners]);
     }
 
     /// <summary>The logos that are not deleted.</summary>
@@ -76,7 +77,8 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
     private sealed record Names(
         (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
         ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions, ImmutableDictionary<OrganisationId, ShownPicture> Logos,
-        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones)
+        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones,
+        ImmutableArray<(OrganisationId Id, string Name)> Partners)
     {
         public VersionCheck? Check { get; init; }
     }
