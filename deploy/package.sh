@@ -135,7 +135,7 @@ if $clients; then
   exit
 fi
 
-echo "Building the packages (about ten minutes on two cores) …"
+echo "Building the packages (five to ten minutes on two cores) …"
 version=$(dotnet msbuild "$root/api/api.csproj" -getProperty:Version)
 name="network-backend-$version"
 make_archive "$name"
