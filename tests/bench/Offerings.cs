@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Runtime;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
 using NetworkBackend.Offerings;
@@ -12,8 +13,10 @@ namespace NetworkBackend.Bench;
 internal static class Offerings
 {
     private const int Here = 20;
+    private const int QuietRounds = 5;
     private static readonly int Everywhere = Scale.Of(2000, tiny: 40);
     private static readonly int Calls = Scale.Of(400, tiny: 3);
+    private static readonly int MostRounds = Scale.Of(100, tiny: 1);
 
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
@@ -30,10 +33,9 @@ internal static class Offerings
             new(Caller.System, "bench-centre", ""), new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null), none)).Value
             ?? throw new InvalidOperationException("the centre was refused");
         await Create(silo.Grains, 0, Here, _ => "Hamar");
-        await Measure(silo.Grains); // compiles the code
-        var alone = await Measure(silo.Grains);
+        var alone = await MeasureWhenCompiled(silo.Grains);
         await Create(silo.Grains, Here, Everywhere, number => farAway[number % farAway.Length]);
-        var among = await Measure(silo.Grains);
+        var among = await MeasureWhenCompiled(silo.Grains);
         var name = database == "sqlite" ? "SQLite" : "PostgreSQL";
         Console.WriteLine(FormattableString.Invariant(
             $"| week of one town among {Everywhere:N0} offerings, {name} | {among:0.00} ms | among {Here}: {alone:0.00} ms | {among / alone:0.00} × the time |"));
@@ -58,6 +60,20 @@ internal static class Offerings
                 }
             }));
         }
+    }
+
+    /// <summary>The compiler pauses between its stages, so one round without new code is not enough.</summary>
+    private static async Task<double> MeasureWhenCompiled(IGrainFactory grains)
+    {
+        var quiet = 0;
+        for (var round = 0; round < MostRounds && quiet < QuietRounds; round++)
+        {
+            var compiled = JitInfo.GetCompiledMethodCount();
+            await Measure(grains);
+            quiet = JitInfo.GetCompiledMethodCount() == compiled ? quiet + 1 : 0;
+        }
+
+        return await Measure(grains);
     }
 
     /// <summary>The median time of a call in milliseconds.</summary>
