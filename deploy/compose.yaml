@@ -125,7 +125,7 @@ services:
 
   prometheus:
     <<: *hardened
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.5.5
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=30d]
     volumes:
       - ./observability/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
@@ -136,7 +136,7 @@ services:
 
   grafana:
     <<: *hardened
-    image: grafana/grafana:12.3.1
+    image: grafana/grafana:12.3.11
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/grafana-password
       GF_ANALYTICS_REPORTING_ENABLED: "false"
