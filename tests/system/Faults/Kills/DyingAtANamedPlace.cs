@@ -5,14 +5,14 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>
-/// Each gap between two lines of the write path, visited on purpose. Those of the outbox, e-mail, backups, restores, moves, news from elsewhere, subscribers
-/// and webhooks are visited by the tests of these.
+/// Each gap between two lines of the write path, visited on purpose. Those of the outbox, e-mail, backups, restores, moves, upgrades, news from elsewhere,
+/// subscribers and webhooks are visited by the tests of these.
 /// </summary>
 public partial class DyingAtANamedPlace
 {
     private static readonly string[] others = [
         "before-tell", "after-tell", "backup-", "restore-", "move-", "before-import", "before-poll-recorded", "before-subscription-recorded",
-        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded"];
+        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted"];
 
     /// <summary>Every place that the code names in the write path, on every database. The short run has the two beside the commit.</summary>
     public static TheoryData<string, DatabaseKind> Places()
@@ -52,7 +52,7 @@ public partial class DyingAtANamedPlace
     [Fact]
     public void is_tried_by_somebody_at_every_place()
     {
-        var tests = string.Concat(new[] { "Backups", "Moves", "Mail" }
+        var tests = string.Concat(new[] { "Backups", "Moves", "Mail", "Releases" }
             .SelectMany(Repository.TestFiles)
             .Concat(new[] { nameof(DyingWhileNewsIsTaken), nameof(DyingWhileSubscribersAreTold), nameof(DyingWhileWebhooksAreTold),
                 nameof(DyingWhileAnActivityIsTold) }.Select(it => Path.Combine(Repository.Root, "tests", "system", "Faults", "Kills", $"{it}.cs")))
