@@ -1,9 +1,10 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
+using NetworkBackend.Changes;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
+using Npgsql;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -25,10 +26,12 @@ public class WithoutPostgres
         using var plain = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
         using var writer = cluster.Of(new SocketsHttpHandler { UseProxy = false }, load.Rounds.Ledger.KeyOf("kbt"));
 
-        // A feed that changes in the moment in which the database goes is refused until it can be read: what is known to be out of date is not shown.
+        // Every commit empties the cache, also one that leaves this feed as it is. Only a page read after the last one outlasts the outage.
         await load.Rounds.Ledger.WhileQuiet(async () =>
         {
-            await Settled(plain);
+            await WaitForLastCommit(postgres);
+            using var cached = await Page(plain);
+            Assert.Equal(HttpStatusCode.OK, cached.StatusCode);
             await postgres.Stop();
         });
         var seen = await Watch(plain, writer);
@@ -72,15 +75,18 @@ public class WithoutPostgres
         }
     }
 
-    /// <summary>Ends when the page is the same as a moment ago.</summary>
-    private static async Task Settled(HttpClient client)
+    /// <summary>Waits until grains have committed what follows the last writes, and the gateways know of it.</summary>
+    private static async Task WaitForLastCommit(PostgresOfItsOwn postgres)
     {
-        EntityTagHeaderValue? last = null;
-        while (await Page(client) is var page && (page.Headers.ETag is null || !page.Headers.ETag.Equals(last)))
+        await using var database = NpgsqlDataSource.Create(postgres.Connection);
+        await using var position = database.CreateCommand("SELECT position FROM journal_head");
+        object? before;
+        do
         {
-            last = page.Headers.ETag;
-            await Task.Delay(200, CancellationToken.None); // longer than a feed needs to be read, so that nothing of it is under way
+            before = await position.ExecuteScalarAsync();
+            await Task.Delay(IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease);
         }
+        while (!Equals(before, await position.ExecuteScalarAsync()));
     }
 
     private static async Task<HttpResponseMessage> Page(HttpClient client)
