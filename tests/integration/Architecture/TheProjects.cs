@@ -5,9 +5,14 @@ namespace NetworkBackend.Tests.Architecture;
 
 public class TheProjects
 {
+    /// <summary>Without <c>artifacts</c>, where the test of the installation keeps a whole Debian with links that lead outside.</summary>
     private static readonly IReadOnlyList<string> files =
-        [.. Directory.EnumerateFiles(Repository.Root, "*.csproj", SearchOption.AllDirectories).Select(it => Path.GetRelativePath(Repository.Root, it))
-            .Order(StringComparer.Ordinal)];
+    [
+        .. from folder in Directory.EnumerateDirectories(Repository.Root)
+           where Path.GetFileName(folder) != "artifacts"
+           from file in Directory.EnumerateFiles(folder, "*.csproj", SearchOption.AllDirectories)
+           select Path.GetRelativePath(Repository.Root, file),
+    ];
 
     [Fact]
     public void have_no_version_of_their_own() =>
