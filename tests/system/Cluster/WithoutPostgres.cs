@@ -84,6 +84,8 @@ public class WithoutPostgres
         do
         {
             before = await position.ExecuteScalarAsync();
+
+            // Nothing signals that no commit will follow. A poll finds the last one, and a lease later every gateway knows of it.
             await Task.Delay(IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease);
         }
         while (!Equals(before, await position.ExecuteScalarAsync()));
