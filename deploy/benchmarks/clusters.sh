@@ -31,10 +31,12 @@ distant() { pg_port=$baseline_port connection "$1"; }
 
 # The first write and the first page compile so much that a gateway would give up on them under load.
 first_requests() { # address, key file
-  curl -fsS --retry 3 -o /dev/null "$1/v1/updates" -H "Authorization: Bearer $(cat "$2")" \
+  # A repeated write gets 409 while the first one still runs, and --retry alone stops at that.
+  local retries=(--retry 30 --retry-delay 1 --retry-all-errors)
+  curl -fsS "${retries[@]}" -o /dev/null "$1/v1/updates" -H "Authorization: Bearer $(cat "$2")" \
     -H "Idempotency-Key: first-$RANDOM" -H 'Content-Type: application/json' \
     -d '{"owner":"kbt","publish":true,"texts":[{"language":"nb","title":"Benk","body":"Tekst fra benken."}]}'
-  curl -fsS --retry 3 -o /dev/null "$1/sok?q=kaffe"
+  curl -fsS "${retries[@]}" -o /dev/null "$1/sok?q=kaffe"
 }
 
 # Starts a cluster on a copy of a stopped server's database: start_cluster NAME FIRST-HOST SILOS GATEWAYS
