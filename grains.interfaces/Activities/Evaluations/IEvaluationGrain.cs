@@ -70,12 +70,3 @@ public interface IEvaluationGrain : IActsWhenDue
     [Alias("redact-words")] Task<Outcome<EvaluationResults>> RedactWords(
         Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation);
 }
-
-/// <summary>Compares results across activities.</summary>
-[Alias("evaluation-queries"), GrainKey('q', "evaluations")]
-public interface IEvaluationQueries : IGrainWithStringKey
-{
-    /// <summary>Returns the results of one question for reported activities, latest activity first, after a cursor.</summary>
-    [Alias("compare")]
-    Task<ImmutableArray<ComparedResult>> Compare(ComparisonFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation);
-}

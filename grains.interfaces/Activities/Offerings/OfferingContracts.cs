@@ -1,14 +1,10 @@
 using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Calendars;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 
@@ -196,91 +192,3 @@ public sealed partial record OfferingView(
 /// <param name="Offerings">All its offerings, also drafts and those that have ended.</param>
 [GenerateSerializer, Immutable, Alias("offering-days")]
 public sealed partial record OfferingDays(ImmutableArray<Occurrence> Dates, ImmutableArray<OfferingView> Offerings);
-
-/// <summary>Something that takes place at a centre every week, or that people can ask for. Keyed by <see cref="OfferingId"/>.</summary>
-[Alias("offering"), GrainKey<OfferingId>('v')]
-public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
-{
-    /// <summary>Creates the offering, as a draft or published. For the centre's editors. Idempotent.</summary>
-    [Alias("create")] Task<Outcome<OfferingView>> Create(
-        Command command, OrganisationId owner, OfferingFacts facts, bool publish, CancellationToken cancellation);
-
-    /// <summary>Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its series. Idempotent.</summary>
-    [Alias("change")] Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>As <see cref="Change"/>, and also after it has ended if only texts differ. It stays ended.</summary>
-    [Alias("correct")] Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>As <see cref="Change"/>, but the stored dates that differ stay, whichever the facts have.</summary>
-    [Alias("change-series")] Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>As <see cref="ChangeSeries"/>, and publishes it in the same transaction.</summary>
-    [Alias("change-and-publish")] Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
-
-    /// <summary>
-    /// Erases all texts of an offering that has ended. The reason takes the place of its description.
-    /// Its counts stay. Idempotent.
-    /// </summary>
-    [Alias("redact")] Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation);
-
-    /// <summary>Adds a time on one day to those that it has then. Idempotent.</summary>
-    [Alias("add-time")] Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation);
-
-    /// <summary>Publishes it, pauses it, or ends it. Idempotent.</summary>
-    [Alias("move")] Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation);
-
-    /// <summary>Cancels one date, or gives it other times. No other date changes. Idempotent.</summary>
-    [Alias("change-date")] Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
-
-    /// <summary>Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.</summary>
-    [Alias("go-on")] Task<Outcome<OfferingView>> GoOn(Command command, ImmutableArray<DateOnly> days, bool goesOn, CancellationToken cancellation);
-
-    /// <summary>Notes how many people came on a day that is not in the future. Idempotent.</summary>
-    [Alias("count")] Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation);
-
-    /// <summary>The same for several days: all or none.</summary>
-    [Alias("count-days")] Task<Outcome<OfferingView>> CountDays(Command command, ImmutableArray<OfferingCount> counts, CancellationToken cancellation);
-
-    /// <summary>Lets the date be as in other weeks again, and forgets how many came. Idempotent.</summary>
-    [Alias("restore-date")] Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation);
-
-    /// <summary>Confirms that all of it is still right today. Idempotent.</summary>
-    [Alias("check")] Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
-
-    /// <summary>Says whether it may be in a centre's house. For that centre's editors. Idempotent.</summary>
-    [Alias("answer-as-host")]
-    Task<Outcome<bool>> AnswerAsHost(
-        Command command, OrganisationId centre, bool agrees, CancellationToken cancellation);
-
-    /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
-    [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
-
-    /// <summary>Returns the offering, or <c>offering.not_found</c> if the caller may not see it.</summary>
-    [Alias("get")] Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
-}
-
-/// <summary>Lists offerings and their dates. Stateless; any key works.</summary>
-[Alias("offering-queries"), GrainKey('q', "offerings")]
-public interface IOfferingQueries : IGrainWithStringKey
-{
-    /// <summary>Returns offerings by id, after a cursor: published and paused ones, and all of the caller's own centre.</summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="centre">Only those of this centre.</param>
-    /// <param name="after">The cursor; null for the first page.</param>
-    /// <param name="limit">The maximum number.</param>
-    /// <param name="cancellation">Cancels the call.</param>
-    [Alias("list")] Task<ImmutableArray<OfferingView>> List(Caller by, OrganisationId? centre, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>The same for the centres, regions, topics, tags and kinds of a selection.</summary>
-    [Alias("select")] Task<ImmutableArray<OfferingView>> Select(Caller by, Selection selection, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns the offerings of a centre that the caller may see, with their dates.</summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="centre">The centre.</param>
-    /// <param name="from">Dates that end after this time.</param>
-    /// <param name="days">The number of days from then on.</param>
-    /// <param name="limit">The maximum number of dates of each offering. Cancelled ones count.</param>
-    /// <param name="cancellation">Cancels the call.</param>
-    [Alias("days-of")] Task<OfferingDays> DaysOf(
-        Caller by, OrganisationId centre, DateTimeOffset from, int days, int limit, CancellationToken cancellation);
-}

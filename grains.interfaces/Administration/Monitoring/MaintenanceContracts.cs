@@ -1,6 +1,3 @@
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Monitoring;
 
 /// <summary>Whether there is a recent backup.</summary>
@@ -44,14 +41,3 @@ public sealed partial record DiskStatus(DiskState State, long? Free);
 /// <param name="IsDoubted">True while deadlines and deletion by age wait.</param>
 [GenerateSerializer, Immutable, Alias("clock-status")]
 public sealed partial record ClockStatus(DateTimeOffset Now, DateTimeOffset LastTrusted, bool IsDoubted);
-
-/// <summary>What operators tell the installation about itself. Stateless; any key works.</summary>
-[Alias("maintenance"), GrainKey('q', "maintenance")]
-public interface IMaintenanceGrain : IGrainWithStringKey
-{
-    /// <summary>Ends the doubt in the clock. Returns false if the clock no longer shows about the time that the operator saw.</summary>
-    [Alias("confirm-clock")] Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation);
-
-    /// <summary>Declares that other programs make the backups, or takes that back.</summary>
-    [Alias("declare-backups")] Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
-}

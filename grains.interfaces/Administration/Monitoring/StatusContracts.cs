@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Attention;
-using NetworkBackend.Callers;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Restores;
 
 namespace NetworkBackend.Monitoring;
@@ -121,12 +119,4 @@ public sealed partial record InstallationStatus(
     /// <summary>What the last restore has lost; null if there was none.</summary>
     [Id(2)]
     public LostPeriod? LastRestore { get; init; }
-}
-
-/// <summary>Tells operators the state of the installation. Stateless; any key works.</summary>
-[Alias("status-queries"), GrainKey('q', "status")]
-public interface IStatusQueries : IGrainWithStringKey
-{
-    /// <summary>Asks all parts at once, and waits two seconds at most. A part that fails or hangs is reported as such. Only for operators.</summary>
-    [Alias("read")] Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
 }

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Restores;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -237,12 +235,4 @@ public static class WaitingTypes
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
         Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost];
-}
-
-/// <summary>Lists a centre's tasks. Stateless; any key works.</summary>
-[Alias("waiting-queries"), GrainKey('q', "waiting")]
-public interface IWaitingQueries : IGrainWithStringKey
-{
-    /// <summary>Returns a centre's tasks, earliest deadline first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<WaitingTask>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation);
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Webhooks;
@@ -49,20 +48,3 @@ public interface IWebhookGrain : IGrainWithStringKey
 /// <param name="Id">The id of the last message.</param>
 [GenerateSerializer, Immutable, Alias("delivery-place")]
 public sealed partial record DeliveryPlace(DateTimeOffset Created, string Id);
-
-/// <summary>Keeps webhook deliveries running. A single grain, kept active by a reminder.</summary>
-[Alias("dispatcher"), GrainKey('c', "dispatcher")]
-public interface IDispatcherGrain : IGrainWithStringKey
-{
-    /// <summary>Starts the regular rounds. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
-}
-
-/// <summary>Lists webhooks. Stateless; any key works.</summary>
-[Alias("webhook-queries"), GrainKey('q', "webhooks")]
-public interface IWebhookQueries : IGrainWithStringKey
-{
-    /// <summary>Returns webhooks by id, after a cursor: those of an organisation or, for operators without a filter, all.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<WebhookView>>> List(
-        Caller by, OrganisationId? organisation, string? after, int limit, CancellationToken cancellation);
-}

@@ -1,11 +1,8 @@
 using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Journals;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Pictures;
 
@@ -71,48 +68,4 @@ public sealed partial record PictureView(OrganisationId Owner, long Version, Sho
 {
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("picture", "/v1/pictures/{id}", "picture.described", "picture.removed");
-}
-
-/// <summary>A picture. Keyed by <see cref="PictureId"/>.</summary>
-[Alias("picture"), GrainKey<PictureId>('b')]
-public interface IPictureGrain : ITells
-{
-    /// <summary>Stores a picture for a centre, in all sizes from the smallest to the largest. For the centre's editors.</summary>
-    [Alias("store")] Task<Outcome<PictureView>> Store(
-        Command command, OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files, CancellationToken cancellation);
-
-    /// <summary>Changes the alternative text and focal point. Idempotent.</summary>
-    [Alias("describe")] Task<Outcome<PictureView>> Describe(Command command, PictureCaption caption, CancellationToken cancellation);
-
-    /// <summary>
-    /// Records the caption that another grain has saved with its own command, so that feeds and caches follow. Returns
-    /// false if that is left to the outbox sweeper. Idempotent.
-    /// </summary>
-    [Alias("announce-caption")] Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation);
-
-    /// <summary>Deletes the picture, wherever it is used.</summary>
-    [Alias("remove")] Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation);
-
-    /// <summary>Deletes the picture unless something shows it. Idempotent.</summary>
-    [Alias("remove-unused")] Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation);
-
-    /// <summary>Returns the picture, or <c>picture.not_found</c>. For other grains, which check permissions themselves.</summary>
-    [Alias("get")] Task<Outcome<PictureView>> Get(CancellationToken cancellation);
-
-    /// <summary>Returns the picture to its owner, and to everybody who may see something that shows it; otherwise <c>picture.not_found</c>.</summary>
-    [Alias("see")] Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation);
-}
-
-/// <summary>Reads pictures. Stateless; any key works.</summary>
-[Alias("picture-queries"), GrainKey('q', "pictures")]
-public interface IPictureQueries : IGrainWithStringKey
-{
-    /// <summary>Returns those of the given pictures that exist.</summary>
-    [Alias("find")] Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation);
-
-    /// <summary>Returns who may see each of these pictures, in their order; <see cref="PictureAudience.Nobody"/> also for one that does not exist.</summary>
-    [Alias("audiences")] Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation);
-
-    /// <summary>Returns the smallest size that is at least <paramref name="width"/> pixels wide, else the largest; null if there is no such picture.</summary>
-    [Alias("file")] Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation);
 }

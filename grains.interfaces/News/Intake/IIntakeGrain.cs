@@ -42,15 +42,6 @@ public interface IIntakeGrain : IGrainWithStringKey
     [Alias("dismiss")] Task<Outcome<MergeProposal>> Dismiss(Command command, UpdateId imported, UpdateId into, CancellationToken cancellation);
 }
 
-/// <summary>Lists imported items. Stateless; any key works.</summary>
-[Alias("intake-queries"), GrainKey('q', "intake")]
-public interface IIntakeQueries : IGrainWithStringKey
-{
-    /// <summary>Returns undecided merge proposals of a centre, oldest first, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("proposals")]
-    Task<Outcome<ImmutableArray<MergeProposal>>> Proposals(Caller by, OrganisationId centre, long after, int limit, CancellationToken cancellation);
-}
-
 /// <summary>A sanitised item of a source.</summary>
 /// <param name="Source">The source.</param>
 /// <param name="Keys">The keys that identify it, the most reliable first; at least one.</param>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.Sources;
@@ -42,21 +40,4 @@ public interface ISourceGrain : IGrainWithStringKey
 
     /// <summary>Polls the source if it is due. Only the poller calls it.</summary>
     [Alias("poll-if-due")] Task PollIfDue(CancellationToken cancellation);
-}
-
-/// <summary>Lists sources. Stateless; any key works.</summary>
-[Alias("source-queries"), GrainKey('q', "sources")]
-public interface ISourceQueries : IGrainWithStringKey
-{
-    /// <summary>Returns a centre's sources by id, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("list")]
-    Task<Outcome<ImmutableArray<SourceView>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation);
-}
-
-/// <summary>Schedules the polls of all sources. A single grain, kept active by a reminder.</summary>
-[Alias("poller"), GrainKey('c', "poller")]
-public interface IPollerGrain : IGrainWithStringKey
-{
-    /// <summary>Starts the regular rounds. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
 }

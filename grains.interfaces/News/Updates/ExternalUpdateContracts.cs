@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-
 namespace NetworkBackend.Updates;
 
 /// <summary>A post as another website has it now.</summary>
@@ -48,12 +43,3 @@ public sealed partial record ExternalUpdate(UpdateView Update, bool IsLocked, Mi
 /// <param name="IsLocked">True once staff have edited, withdrawn or erased it.</param>
 [GenerateSerializer, Immutable, Alias("external-update-summary")]
 public sealed partial record ExternalUpdateSummary(string ExternalId, UpdateId Id, UpdateState State, bool IsLocked);
-
-/// <summary>Lists mirrored updates. Stateless; any key works.</summary>
-[Alias("external-update-queries"), GrainKey('q', "external-updates")]
-public interface IExternalUpdateQueries : IGrainWithStringKey
-{
-    /// <summary>Returns those of an owner by their ids here, after a cursor, without erased ones. For its editors.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
-        Caller by, OrganisationId owner, string? after, int limit, CancellationToken cancellation);
-}

@@ -1,17 +1,13 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Journals;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Webhooks;
-using Orleans.Concurrency;
 
 namespace NetworkBackend.Centres;
 
@@ -110,81 +106,6 @@ public sealed partial record CentreView(
 {
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("centre", "/v1/centres/{id}", "centre.changed", "centre.created", "hours.changed");
-}
-
-/// <summary>A centre. Keyed by <see cref="OrganisationId"/>.</summary>
-[Alias("centre"), GrainKey<OrganisationId>('o')]
-public interface ICentreGrain : ITells
-{
-    /// <summary>Creates the centre (operators) or replaces its profile (its editors). Idempotent.</summary>
-    [Alias("put")] Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation);
-
-    /// <summary>
-    /// Replaces the profile with one that began with the telephone number and address that the site shows. These can come
-    /// from the opening hours: left as they are, the profile keeps its own; changed, they replace both. With
-    /// <paramref name="erasesEarlier"/>, the texts of all earlier profiles are erased in the same transaction.
-    /// <paramref name="pictureAlt"/> is saved in it too, as the alternative text of the picture; null keeps that.
-    /// </summary>
-    [Alias("edit")] Task<Outcome<CentreView>> Edit(
-        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation);
-
-    /// <summary>
-    /// Changes the telephone number or the address alone. For the centre's editors. Idempotent. It interleaves, because the centre's opening hours call it
-    /// while another call may be waiting to tell them of a change.
-    /// </summary>
-    [Alias("change-contact"), AlwaysInterleave] Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation);
-
-    /// <summary>Returns the centre, or <c>centre.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<CentreView>> Get(CancellationToken cancellation);
-
-    /// <summary>True if the centre is closed; false if it does not exist. Most commands ask this first, so it does not queue behind other calls.</summary>
-    [Alias("is-closed"), AlwaysInterleave] Task<bool> IsClosed(CancellationToken cancellation);
-
-    /// <summary>
-    /// Erases the texts of all earlier profiles, with a reason for the audit log. The current profile stays, so correct it first. For the centre's editors.
-    /// Idempotent.
-    /// </summary>
-    [Alias("redact")] Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation);
-
-    /// <summary>Closes the centre, or names another successor. For operators. Idempotent.</summary>
-    [Alias("close")] Task<Outcome<CentreView>> Close(Command command, OrganisationId? successor, CancellationToken cancellation);
-
-    /// <summary>Opens a closed centre again. For operators. Idempotent.</summary>
-    [Alias("reopen")] Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation);
-}
-
-/// <summary>Lists centres. Stateless; any key works.</summary>
-[Alias("centre-queries"), GrainKey('q', "centres")]
-public interface ICentreQueries : IGrainWithStringKey
-{
-    /// <summary>Returns the regions that centres have left, and that no open one has now.</summary>
-    [Alias("former-regions")] Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation);
-
-    /// <summary>Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only others.</summary>
-    [Alias("list")]
-    Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>
-    /// Returns a centre as pages show it; null for an unknown one. A telephone number or address that its opening hours still have takes the place of the
-    /// profile's, and weekly times replace the opening hours that somebody wrote as a text.
-    /// </summary>
-    [Alias("shown")] Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
-
-    /// <summary>Returns all centres as <see cref="Shown"/> does, by id, after a cursor.</summary>
-    [Alias("list-shown")] Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>True if the centre has coming activities or published offerings, which people would come to in vain after its end.</summary>
-    [Alias("expects-people")] Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
-
-    /// <summary>Returns those of the given ids that are not centres.</summary>
-    [Alias("missing")] Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
-
-    /// <summary>Returns those of the given organisations that are closed centres.</summary>
-    [Alias("closed")] Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
-
-    /// <summary>Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("notices")] Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
-        Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation);
 }
 
 /// <summary>A notification for a centre, about a consultation, an activity, a source or a webhook.</summary>

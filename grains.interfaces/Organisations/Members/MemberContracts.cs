@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Members;
@@ -52,29 +49,4 @@ public sealed partial record MemberView(OrganisationId Id, long Version, MemberP
 {
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("member", "/v1/members/{id}", "member.changed", "member.created");
-}
-
-/// <summary>An organisation that can be a member of networks and is not a centre. Keyed by <see cref="OrganisationId"/>.</summary>
-[Alias("member"), GrainKey<OrganisationId>('o')]
-public interface IMemberGrain : IGrainWithStringKey
-{
-    /// <summary>Creates the member (operators) or replaces its profile (its leaders). Idempotent.</summary>
-    [Alias("put")] Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation);
-
-    /// <summary>Returns the member, or <c>member.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<MemberView>> Get(CancellationToken cancellation);
-}
-
-/// <summary>Lists member organisations. Stateless; any key works.</summary>
-[Alias("member-queries"), GrainKey('q', "members")]
-public interface IMemberQueries : IGrainWithStringKey
-{
-    /// <summary>Returns member organisations by id, after a cursor, optionally of one kind.</summary>
-    [Alias("list")] Task<ImmutableArray<MemberView>> List(string? kind, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns the organisation with a nine-digit organisation number, or null.</summary>
-    [Alias("with-number")] Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation);
-
-    /// <summary>Returns those of the given ids that belong to neither a member nor a centre.</summary>
-    [Alias("missing")] Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 }

@@ -3,9 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
-using NetworkBackend.Journals;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 
 namespace NetworkBackend.Networks;
@@ -66,20 +64,6 @@ public sealed partial record NetworkView(NetworkId Id, long Version, NetworkProf
     public bool IsClosed => ClosedAt is not null;
 }
 
-/// <summary>A network. Keyed by <see cref="NetworkId"/>.</summary>
-[Alias("network"), GrainKey<NetworkId>('n')]
-public interface INetworkGrain : ITells
-{
-    /// <summary>
-    /// Creates the network or replaces its profile. A leader who creates it makes their organisation its coordinator.
-    /// Leaders of coordinators, and operators, change it. Idempotent.
-    /// </summary>
-    [Alias("put")] Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation);
-
-    /// <summary>Returns the network, or <c>network.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<NetworkView>> Get(CancellationToken cancellation);
-}
-
 /// <summary>The state of a membership.</summary>
 public enum MembershipState
 {
@@ -126,37 +110,6 @@ public sealed partial record MembershipView(
 
     /// <summary>All roles.</summary>
     public static ImmutableArray<string> Roles { get; } = [Coordinator, "member", "observer", "supporter"];
-}
-
-/// <summary>An organisation's membership in a network, which both sides have to accept. Keyed by network and organisation.</summary>
-[Alias("membership")]
-public interface IMembershipGrain : IGrainWithStringKey
-{
-    /// <summary>Invites the organisation. For leaders of the network's coordinators, and operators.</summary>
-    [Alias("invite")] Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation);
-
-    /// <summary>Applies for membership. For the organisation's leaders.</summary>
-    [Alias("apply")] Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation);
-
-    /// <summary>
-    /// Accepts an invitation or application, for the side that received it. <paramref name="since"/> sets an earlier first day; operators only.
-    /// </summary>
-    [Alias("accept")] Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation);
-
-    /// <summary>
-    /// Applies one entry of a list for the network's side: leaders of its coordinators, and operators. A refusal is returned as a result, because the list
-    /// continues.
-    /// </summary>
-    [Alias("sync")] Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation);
-
-    /// <summary>Ends the membership.</summary>
-    [Alias("leave")] Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
-
-    /// <summary>Ends the membership, invitation or application, unless the network would have no coordinator left.</summary>
-    [Alias("end")] Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
-
-    /// <summary>Gives a member another role, unless the network would have no coordinator left.</summary>
-    [Alias("change-role")] Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
 }
 
 /// <summary>The relation of an organisation to a network.</summary>
@@ -211,57 +164,3 @@ public sealed partial record Participant(OrganisationId Organisation, string Nam
 public sealed partial record NetworkFigures(
     ImmutableSortedDictionary<string, long> Kinds, ImmutableSortedDictionary<string, long> Roles, long Updates, DateTimeOffset? FirstPublished,
     DateTimeOffset? LastPublished);
-
-/// <summary>Lists networks and memberships. Stateless; any key works.</summary>
-[Alias("network-queries"), GrainKey('q', "networks")]
-public interface INetworkQueries : IGrainWithStringKey
-{
-    /// <summary>Returns networks by id, after a cursor.</summary>
-    [Alias("list")] Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns the national networks by id, also closed ones. Only operators create them.</summary>
-    [Alias("national")] Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation);
-
-    /// <summary>Returns a network's memberships by member id, after a cursor.</summary>
-    [Alias("members")] Task<ImmutableArray<MembershipView>> Members(
-        NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns an organisation's membership in a network, or <c>membership.not_found</c>.</summary>
-    [Alias("membership")] Task<Outcome<MembershipView>> Membership(NetworkId network, OrganisationId member, CancellationToken cancellation);
-
-    /// <summary>
-    /// The same for a caller. Only its two sides see an application or invitation that came to nothing.
-    /// </summary>
-    [Alias("membership-seen-by")] Task<Outcome<MembershipView>> MembershipSeenBy(
-        Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation);
-
-    /// <summary>Returns the current and former members of a network by organisation id, after a cursor.</summary>
-    [Alias("participants")] Task<ImmutableArray<Participant>> Participants(NetworkId network, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns the statistics of a network; zeros if it does not exist.</summary>
-    [Alias("figures")] Task<NetworkFigures> Figures(NetworkId network, CancellationToken cancellation);
-
-    /// <summary>Returns those of the given ids that belong to no network.</summary>
-    [Alias("missing")] Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation);
-
-    /// <summary>Returns an organisation's relation to the given networks, in the same order.</summary>
-    [Alias("standings")] Task<ImmutableArray<NetworkStanding>> Standings(
-        ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>True if the organisation is currently a member of one of the networks, in any role.</summary>
-    [Alias("is-member")] Task<bool> IsMember(ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>True if the organisation is a coordinator of the network.</summary>
-    [Alias("coordinates")] Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>Returns an organisation's memberships in every state, by network id.</summary>
-    [Alias("memberships-of")] Task<ImmutableArray<MembershipView>> MembershipsOf(
-        OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>Returns the networks in which an organisation may begin a new item.</summary>
-    [Alias("open-to")] Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>The same for an update, which a coordinator may also post after the last day.</summary>
-    [Alias("open-to-news")] Task<ImmutableArray<NetworkId>> OpenToNews(
-        OrganisationId organisation, CancellationToken cancellation);
-}

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Outcomes;
 
 namespace NetworkBackend.OpenDoors;
 
@@ -61,27 +59,3 @@ public sealed partial record HelpEntry(
 /// <param name="Changed">When they were last changed; null for those that the program comes with.</param>
 [GenerateSerializer, Immutable, Alias("help-words-view")]
 public sealed partial record HelpWordsView(long Version, ImmutableArray<HelpEntry> Entries, DateTimeOffset? Changed);
-
-/// <summary>The list of help words, which all centres share.</summary>
-[Alias("help-words"), GrainKey('g', "help-words")]
-public interface IHelpWordsGrain : IGrainWithStringKey
-{
-    /// <summary>Replaces the list. For editors of any centre. Idempotent.</summary>
-    [Alias("write")] Task<Outcome<HelpWordsView>> Write(Command command, ImmutableArray<HelpEntry> entries, CancellationToken cancellation);
-
-    /// <summary>Returns the list.</summary>
-    [Alias("get")] Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation);
-}
-
-/// <summary>Finds help for what people search for. Stateless; any key works.</summary>
-[Alias("help-word-queries"), GrainKey('q', "help-words")]
-public interface IHelpWordQueries : IGrainWithStringKey
-{
-    /// <summary>
-    /// The help for a search, most important first; empty if it has no help word. Words of crisis always give the help numbers, whatever the list says.
-    /// </summary>
-    /// <param name="typed">The search as typed.</param>
-    /// <param name="language"><c>nb</c>, <c>nn</c> or <c>en</c>.</param>
-    /// <param name="cancellation">Cancels the call.</param>
-    [Alias("find")] Task<ImmutableArray<FoundHelp>> Find(string typed, string language, CancellationToken cancellation);
-}

@@ -5,7 +5,6 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
@@ -106,85 +105,3 @@ public sealed partial record PersonRegistration(ActivityId Activity, Registratio
 /// <param name="NeedsOperator">True if only an operator can give the person a higher role; always false for callers who are no leaders.</param>
 [GenerateSerializer, Immutable, Alias("staff-view")]
 public sealed partial record StaffView(PersonId Person, PersonDetails? Details, Role Role, bool NeedsOperator = false);
-
-/// <summary>A person, with the organisations that they act for. Keyed by <see cref="PersonId"/>.</summary>
-[Alias("person"), GrainKey<PersonId>('p')]
-public interface IPersonGrain : IGrainWithStringKey
-{
-    /// <summary>Registers the person. For operators and leaders.</summary>
-    [Alias("register")] Task<Outcome<PersonView>> Register(Command command, PersonDetails details, CancellationToken cancellation);
-
-    /// <summary>Registers the person and grants a role, in one transaction. For operators and the organisation's leaders.</summary>
-    [Alias("register-as")] Task<Outcome<PersonView>> RegisterAs(Command command, PersonDetails details, Authority authority, CancellationToken cancellation);
-
-    /// <summary>
-    /// Corrects the person's details. For the person, operators, and leaders where the person has a role or was registered. Only for operators if the person
-    /// has a role elsewhere, too.
-    /// </summary>
-    [Alias("correct")] Task<Outcome<PersonView>> Correct(Command command, PersonCorrection correction, CancellationToken cancellation);
-
-    /// <summary>
-    /// Grants the person a role in an organisation. For operators, and for leaders whose organisation registered the person, unless the person has a role
-    /// elsewhere. Leaders can always lower a role in their organisation. Idempotent.
-    /// </summary>
-    [Alias("grant")] Task<Outcome<PersonView>> Grant(Command command, OrganisationId organisation, Role role, CancellationToken cancellation);
-
-    /// <summary>Revokes the person's role in an organisation, effective from the next request. Idempotent.</summary>
-    [Alias("revoke")] Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>
-    /// Grants a role, or revokes it with <see cref="Role.None"/>. With <paramref name="keepsLeader"/>, the organisation's last
-    /// leader stays one (<c>staff.last_leader</c>), also if two step down at the same time.
-    /// </summary>
-    [Alias("change-role")] Task<Outcome<PersonView>> ChangeRole(Command command, Authority authority, bool keepsLeader, CancellationToken cancellation);
-
-    /// <summary>
-    /// Returns the person to themself, to operators, and to leaders of organisations where they act, or were registered and act for no other; otherwise
-    /// <c>person.not_found</c>. A credential counts as the person only if all of the person's roles are in its organisation, here and below.
-    /// </summary>
-    [Alias("get")] Task<Outcome<PersonView>> Get(Caller by, CancellationToken cancellation);
-
-    /// <summary>Returns all data about the person, with journal entries before a position. For the person and operators.</summary>
-    [Alias("export"), ResponseTimeout("00:00:30")] Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation);
-
-    /// <summary>
-    /// Erases the person's details and revokes all roles (GDPR article 17). For the person, operators, and leaders of the organisation that registered a person
-    /// without any role. What they did stays in the journal under a pseudonymous id. Idempotent.
-    /// </summary>
-    [Alias("erase"), ResponseTimeout("00:00:30")] Task<Outcome<PersonView>> Erase(Command command, CancellationToken cancellation);
-
-    /// <summary>
-    /// Links an account at an external identity provider, so that its tokens authenticate the person. For the person, with their own API key, which links one
-    /// account per provider, and for operators if the person acts for several organisations. An account that is linked to somebody else is refused. It counts
-    /// only for the organisation of the key, and for all of the person's if an operator links it, also if it was linked before. Idempotent.
-    /// </summary>
-    /// <param name="command">The command.</param>
-    /// <param name="issuer">The provider's name in this installation's configuration.</param>
-    /// <param name="identity">The lower-case hexadecimal SHA-256 of the token's subject. Stored only as a keyed hash, outside of the journal.</param>
-    /// <param name="cancellation">Cancels the call.</param>
-    [Alias("link-identity")] Task<Outcome<PersonView>> LinkIdentity(Command command, string issuer, string identity, CancellationToken cancellation);
-
-    /// <summary>Unlinks an identity provider, effective from the next request. For the person, their leaders and operators. Idempotent.</summary>
-    [Alias("unlink-identity")] Task<Outcome<PersonView>> UnlinkIdentity(Command command, string issuer, CancellationToken cancellation);
-
-    /// <summary>Returns the organisation and role that the person acts in: the chosen organisation, or their only one.</summary>
-    [Alias("acting-for")] Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation);
-
-    /// <summary>Returns the person's current role in an organisation.</summary>
-    [Alias("role-for")] Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation);
-
-    /// <summary>True if the person is registered and not erased.</summary>
-    [Alias("is-known")] Task<bool> IsKnown(CancellationToken cancellation);
-}
-
-/// <summary>Lists people. Stateless; any key works.</summary>
-[Alias("person-queries"), GrainKey('q', "persons")]
-public interface IPersonQueries : IGrainWithStringKey
-{
-    /// <summary>Returns an organisation's staff by person id, after a cursor. For its own staff and operators.</summary>
-    [Alias("staff")] Task<Outcome<ImmutableArray<StaffView>>> Staff(
-        Caller by, OrganisationId organisation, string? after, int limit, CancellationToken cancellation);
-
-    /// <summary>Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it is not linked.</summary>
-    [Alias("linked")] Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
-}

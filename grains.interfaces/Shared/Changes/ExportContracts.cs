@@ -16,11 +16,3 @@ public sealed partial record ExportRange(long Position, string? After, string? U
 /// <typeparam name="T">The type of the resources.</typeparam>
 [GenerateSerializer, Immutable, Alias("export-slice`1")]
 public sealed partial record ExportSlice<T>(ImmutableArray<T> Items, string? Last, bool IsEnd);
-
-/// <summary>Reads all public data as of one position, from the journal. Stateless; any key works.</summary>
-[Alias("export-queries"), GrainKey('q', "export")]
-public interface IExportQueries : IGrainWithStringKey
-{
-    /// <summary>Returns resources by the type of their view, e.g. <c>CentreView</c>.</summary>
-    [Alias("read"), ResponseTimeout("00:00:30")] Task<ExportSlice<TView>> Read<TView>(ExportRange range, CancellationToken cancellation);
-}

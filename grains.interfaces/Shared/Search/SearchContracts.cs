@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Agendas;
-using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
-using NetworkBackend.Selections;
 
 namespace NetworkBackend.Search;
 
@@ -82,19 +80,3 @@ public sealed partial record MarkedText(string Text, ImmutableArray<TextMark> Ma
 /// <param name="Length">The length, in UTF-16 code units.</param>
 [GenerateSerializer, Immutable, Alias("text-mark")]
 public readonly partial record struct TextMark(int Start, int Length);
-
-/// <summary>Full-text search across all types. Stateless; any key works.</summary>
-[Alias("search-queries"), GrainKey('q', "search")]
-public interface ISearchQueries : IGrainWithStringKey
-{
-    /// <summary>
-    /// Returns matches that the caller may see, by relevance and then newest first; at most <paramref name="limit"/>. A query without any word has no matches.
-    /// The kinds are those of <see cref="ThingKind"/>, and a language leaves out what has no text in it.
-    /// </summary>
-    [Alias("find")]
-    Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
-
-    /// <summary>The same, with what no centre stands behind although the selection names no member or network.</summary>
-    [Alias("find-all")] Task<ImmutableArray<FoundThing>> FindAll(
-        Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
-}

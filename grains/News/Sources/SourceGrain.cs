@@ -5,7 +5,6 @@ using NetworkBackend.Centres;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Intake;
 using NetworkBackend.Journals;
-using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
@@ -288,16 +287,4 @@ internal sealed partial class SourceGrain(
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Source} polled: {Outcome}, {Items} items, {New} new")]
     private partial void Polled(SourceId source, string outcome, int items, int @new);
-}
-
-[GrainType("source-queries"), StatelessWorker, Reentrant]
-internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQueries
-{
-    public async Task<Outcome<ImmutableArray<SourceView>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation) =>
-        !by.MayReadFor(centre)
-            ? SourceRefusals.ListOfOthers
-            : await readModel.Query(
-                $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
-                row => JournalJson.Read<Source>(row.Text("data")).View(new(row.Text("id")), row.Long("version")),
-                cancellation);
 }

@@ -6,7 +6,6 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
-using Orleans.Concurrency;
 
 namespace NetworkBackend.Members;
 
@@ -55,28 +54,5 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         var replaced = await ErasedTexts.Replaced(Journal, events, _ => true, cancellation);
         ImmutableArray<MemberEvent> redactions = replaced.IsEmpty ? [] : [new MemberRedacted(replaced)];
         return new(redactions, ErasedTexts.Of(Journal.Stream, replaced));
-    }
-}
-
-[GrainType("member-queries"), StatelessWorker, Reentrant]
-internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQueries
-{
-    public Task<ImmutableArray<MemberView>> List(string? kind, string? after, int limit, CancellationToken cancellation)
-    {
-        Conditions where = new(("kind =", kind), ("id >", after));
-        return readModel.Query(
-            where.Of($"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"),
-            row => new MemberView(new(row.Text("id")), row.Long("version"), JournalJson.Read<MemberProfile>(row.Text("profile"))), cancellation);
-    }
-
-    public async Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT organisation FROM organisation_number WHERE number = {number}",
-            row => (OrganisationId?)new OrganisationId(row.Text("organisation")), cancellation)).SingleOrDefault();
-
-    public async Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
-    {
-        var known = await readModel.Query(
-            Statements.In("SELECT id FROM organisation WHERE id IN", ids.Select(it => it.Value)), row => row.Text("id"), cancellation);
-        return [.. ids.ExceptBy(known, it => it.Value)];
     }
 }

@@ -1,0 +1,13 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+
+namespace NetworkBackend.Evaluations;
+
+/// <summary>Compares results across activities.</summary>
+[Alias("evaluation-queries"), GrainKey('q', "evaluations")]
+public interface IEvaluationQueries : IGrainWithStringKey
+{
+    /// <summary>Returns the results of one question for reported activities, latest activity first, after a cursor.</summary>
+    [Alias("compare")]
+    Task<ImmutableArray<ComparedResult>> Compare(ComparisonFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation);
+}

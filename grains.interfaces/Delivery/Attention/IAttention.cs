@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Attention;
+
+/// <summary>Tracks which tasks people have seen, their language and their e-mail preferences. Stateless; any key works.</summary>
+[Alias("attention"), GrainKey('q', "attention")]
+public interface IAttention : IGrainWithStringKey
+{
+    /// <summary>Marks tasks as seen by the caller, and returns those that are new to them.</summary>
+    /// <param name="by">The caller. Nothing is stored for a caller that is not a person.</param>
+    /// <param name="organisation">The organisation that the tasks belong to.</param>
+    /// <param name="things">All open tasks, by <see cref="Waiting.WaitingTask.Name"/>.</param>
+    /// <param name="cancellation">Cancels the call.</param>
+    [Alias("see")] Task<ImmutableArray<string>> See(Caller by, OrganisationId organisation, ImmutableArray<string> things, CancellationToken cancellation);
+
+    /// <summary>Returns the language that the caller has chosen at any of their organisations; null if there is none.</summary>
+    [Alias("language")] Task<string?> Language(Caller by, CancellationToken cancellation);
+
+    /// <summary>Sets the language of the caller's desks and e-mails. Nothing is stored without a person and an organisation.</summary>
+    [Alias("choose-language")] Task ChooseLanguage(Caller by, string language, CancellationToken cancellation);
+
+    /// <summary>Returns the caller's e-mail preferences.</summary>
+    [Alias("mail")] Task<MailChoice> Mail(Caller by, OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Sets the caller's e-mail preferences. Tasks that are already open cause no e-mail.</summary>
+    [Alias("choose-mail")] Task<Outcome<MailChoice>> ChooseMail(Caller by, OrganisationId organisation, MailChoice choice, CancellationToken cancellation);
+
+    /// <summary>Returns those of the registrations whose participants may not have an e-mail. For callers who may see the registrations.</summary>
+    [Alias("undelivered")] Task<ImmutableArray<UndeliveredMail>> Undelivered(ImmutableArray<RegistrationId> among, CancellationToken cancellation);
+
+    /// <summary>Returns the coming activities of which somebody may not have heard the latest by e-mail. For the organiser's staff.</summary>
+    [Alias("unheard")] Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
+}

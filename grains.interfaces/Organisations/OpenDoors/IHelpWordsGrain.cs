@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.OpenDoors;
+
+/// <summary>The list of help words, which all centres share.</summary>
+[Alias("help-words"), GrainKey('g', "help-words")]
+public interface IHelpWordsGrain : IGrainWithStringKey
+{
+    /// <summary>Replaces the list. For editors of any centre. Idempotent.</summary>
+    [Alias("write")] Task<Outcome<HelpWordsView>> Write(Command command, ImmutableArray<HelpEntry> entries, CancellationToken cancellation);
+
+    /// <summary>Returns the list.</summary>
+    [Alias("get")] Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation);
+}

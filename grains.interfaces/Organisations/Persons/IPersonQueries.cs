@@ -1,0 +1,18 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Persons;
+
+/// <summary>Lists people. Stateless; any key works.</summary>
+[Alias("person-queries"), GrainKey('q', "persons")]
+public interface IPersonQueries : IGrainWithStringKey
+{
+    /// <summary>Returns an organisation's staff by person id, after a cursor. For its own staff and operators.</summary>
+    [Alias("staff")] Task<Outcome<ImmutableArray<StaffView>>> Staff(
+        Caller by, OrganisationId organisation, string? after, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it is not linked.</summary>
+    [Alias("linked")] Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
+}

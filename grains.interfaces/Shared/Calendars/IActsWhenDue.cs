@@ -1,0 +1,9 @@
+namespace NetworkBackend.Calendars;
+
+/// <summary>A grain with deadlines. They are part of its state; the scheduler only triggers the check.</summary>
+[Alias("acts-when-due")]
+public interface IActsWhenDue : IGrainWithStringKey
+{
+    /// <summary>Does what is due now, and prepares what is due before the next round. Idempotent; harmless when called too early.</summary>
+    [Alias("act")] Task Act(CancellationToken cancellation);
+}

@@ -1,0 +1,21 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Selections;
+
+namespace NetworkBackend.Search;
+
+/// <summary>Full-text search across all types. Stateless; any key works.</summary>
+[Alias("search-queries"), GrainKey('q', "search")]
+public interface ISearchQueries : IGrainWithStringKey
+{
+    /// <summary>
+    /// Returns matches that the caller may see, by relevance and then newest first; at most <paramref name="limit"/>. A query without any word has no matches.
+    /// The kinds are those of <see cref="ThingKind"/>, and a language leaves out what has no text in it.
+    /// </summary>
+    [Alias("find")]
+    Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
+
+    /// <summary>The same, with what no centre stands behind although the selection names no member or network.</summary>
+    [Alias("find-all")] Task<ImmutableArray<FoundThing>> FindAll(
+        Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
+}

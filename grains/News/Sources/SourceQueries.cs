@@ -1,0 +1,20 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Sources;
+
+[GrainType("source-queries"), StatelessWorker, Reentrant]
+internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQueries
+{
+    public async Task<Outcome<ImmutableArray<SourceView>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation) =>
+        !by.MayReadFor(centre)
+            ? SourceRefusals.ListOfOthers
+            : await readModel.Query(
+                $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
+                row => JournalJson.Read<Source>(row.Text("data")).View(new(row.Text("id")), row.Long("version")),
+                cancellation);
+}
