@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Updates;
 
 [Collection("gateway")]
 public class ReadingWhatIsForMembers(RunningGateway gateway)

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Persons;
 
 [Collection("gateway")]
 public class LookingAfterPeople(RunningGateway gateway)
@@ -97,7 +97,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     /// <summary>A centre, somebody who edits for it, and their own key.</summary>
-    private async Task<(string Centre, string Person, Running.Client Key)> Editor()
+    private async Task<(string Centre, string Person, Client Key)> Editor()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");

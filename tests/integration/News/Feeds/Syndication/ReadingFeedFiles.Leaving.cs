@@ -6,7 +6,7 @@ using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Feeds.Syndication;
 
 /// <summary>Entries that left a feed, and those that returned to it.</summary>
 public partial class ReadingFeedFiles

@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Centres;
 
 [Collection("gateway")]
 public class ShowingABoard(RunningGateway gateway)
@@ -20,7 +20,7 @@ public class ShowingABoard(RunningGateway gateway)
         Assert.Equal(state, (await All()).Single(it => it.GetProperty("id").GetString() == id).GetProperty("board").GetProperty("state").GetString());
 
         // What was shown can be put back as it is.
-        var again = await gateway.Operator.Send("PUT", path, Running.Client.Raw(shown.Json.GetRawText()), ("If-Match", shown.Tag!));
+        var again = await gateway.Operator.Send("PUT", path, Client.Raw(shown.Json.GetRawText()), ("If-Match", shown.Tag!));
         Assert.Equal((200, shown.Tag), (again.Status, again.Tag));
     }
 

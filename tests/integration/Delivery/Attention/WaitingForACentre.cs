@@ -1,7 +1,8 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Sources;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Attention;
 
 /// <summary>A centre's staff sees in one list what waits for an answer, until it is given.</summary>
 [Trait("Size", "rest")]

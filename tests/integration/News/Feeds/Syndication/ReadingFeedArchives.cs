@@ -4,7 +4,7 @@ using System.Xml.Linq;
 using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Feeds.Syndication;
 
 /// <summary>Feeds with more history than one document has.</summary>
 [Collection("gateway")]

@@ -1,7 +1,7 @@
 using System.Text;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Sources;
 
 /// <summary>A source is polled, stopped, moved and removed, and says how it is.</summary>
 [Trait("Size", "rest")]

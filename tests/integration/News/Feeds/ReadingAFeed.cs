@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Feeds;
 
 [Collection("gateway")]
 public class ReadingAFeed(RunningGateway gateway)

@@ -2,7 +2,7 @@ using System.Text;
 using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Feeds;
 
 /// <summary>What a partner's site shows: the news of some centres, and what they say together.</summary>
 [Collection("gateway")]

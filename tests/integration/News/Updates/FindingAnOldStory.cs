@@ -4,7 +4,7 @@ using NetworkBackend.Members;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Updates;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Updates;
 
 [Collection("gateway")]
 public class FindingAnOldStory(RunningGateway gateway)

@@ -1,7 +1,7 @@
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Sources;
 
 /// <summary>Pictures of imported news are copied, and shown from here.</summary>
 [Trait("Size", "rest")]

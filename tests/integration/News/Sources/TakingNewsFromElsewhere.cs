@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Sources;
 
 /// <summary>Items of a source become updates of the centre, and follow their source.</summary>
 [Trait("Size", "rest")]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Networks;
 
 [Collection("gateway")]
 public class SynchronisingMembers(RunningGateway gateway)

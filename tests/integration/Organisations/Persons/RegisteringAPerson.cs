@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Persons;
 
 [Collection("gateway")]
 public class RegisteringAPerson(RunningGateway gateway)

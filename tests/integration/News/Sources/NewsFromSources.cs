@@ -5,9 +5,8 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Sources;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Sources;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Sources;
 
 /// <summary>
 /// What tests of imported news have in common: feeds that a server on this machine has, and sources that are registered and polled through the API.

@@ -4,7 +4,7 @@ using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Start;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Changes;
 
 [Collection("gateway")]
 public partial class FollowingChanges(RunningGateway gateway)

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Sources;
 
 /// <summary>The same news from a source and from the centre itself is one piece of news.</summary>
 [Trait("Size", "rest")]

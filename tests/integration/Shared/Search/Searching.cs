@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Search;
 
 /// <summary>What people find, in which order, and what nobody finds.</summary>
 [Collection("gateway")]

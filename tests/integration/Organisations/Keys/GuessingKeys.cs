@@ -5,7 +5,7 @@ using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Auth.Tokens;
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Keys;
 
 /// <summary>A gateway that takes three guesses in a minute, and counts which keys it looks up.</summary>
 public class GuessedGateway : RunningGateway

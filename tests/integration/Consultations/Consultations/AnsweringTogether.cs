@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Gateway.Running;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Consultations;
 
 [Collection("gateway")]
 public class AnsweringTogether(RunningGateway gateway)

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
-namespace NetworkBackend.Tests.Gateway;
+namespace NetworkBackend.Tests.Feeds.Syndication;
 
 [Collection("gateway")]
 public partial class ReadingFeedFiles(RunningGateway gateway)
