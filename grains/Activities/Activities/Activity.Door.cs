@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
@@ -40,9 +41,18 @@ internal sealed partial record Activity
     public bool IsDoorOpen(DateTimeOffset now) =>
         Halt == ActivityHalt.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorUntil <= now);
 
-    public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now) =>
-        (ForOrganisers(by) ?? (DoorUntil <= now ? ActivityRefusals.IsOver : null)) is { } refusal ? refusal
-            : new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null));
+    public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now)
+    {
+        var refusal = ForOrganisers(by)
+            ?? (DoorUntil <= now ? ActivityRefusals.IsOver : null)
+            ?? new ParticipantAccess(this, by).ForNames;
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        return new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null));
+    }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by) =>
         ForOrganisers(by) is { } refusal ? refusal : Door is null ? Decision.AlreadySo : new DoorLinkWithdrawn();

@@ -168,9 +168,6 @@ internal sealed partial record Activity
     /// <summary>Why the caller cannot see the activity; null if they can.</summary>
     public Refusal? Hidden(Caller by) => IsPublic || Concerns(by) ? null : ActivityRefusals.NotFound;
 
-    /// <summary>The same for what shows who comes. That needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? HidesParticipants(Caller by) => Hidden(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
-
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
     public Refusal? ForOrganisers(Caller by) =>
         Hidden(by) ?? (Organisers.Any(by.MayEditFor) ? null : Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser);

@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who hears of a change, and whom organisers have to contact themselves.</summary>
+/// <summary>Who hears of a change.</summary>
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ShapeOutcome>> PreviewSave(
@@ -47,46 +47,6 @@ internal sealed partial class ActivityGrain
         var affected = AffectedIn(Journal.Durable.State.Follow(change, surroundings, Clock.Now()).Events);
         var isHidden = view is { IsUnlisted: true } && !Journal.Durable.State.Organisers.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
-    }
-
-    public async Task<ImmutableArray<ParticipantFollowUp>> FollowUps(Caller by, bool hasMail, CancellationToken cancellation)
-    {
-        ForgetIfUnknown();
-        if (!ReadsParticipants(by))
-        {
-            return [];
-        }
-
-        var stored = await followUps.Of(Id, hasMail, cancellation);
-        var hidden = await BeforeJoining(by, cancellation);
-        return Journal.Durable.State.OpenAmong(stored.Where(it => !hidden.Contains(it.Id)), Clock.Now());
-    }
-
-    public async Task<Refusal?> CompleteFollowUp(Command command, ParticipantFollowUp followUp, int changesSeen, CancellationToken cancellation)
-    {
-        var (_, _, refusal) = await LookForDetails(command.By, followUp.Id, cancellation);
-        return refusal
-            ?? (await Record(command, it => it.CompleteFollowUp(command.By, followUp, changesSeen), AppendExtras.None, cancellation)).Refusal;
-    }
-
-    public async Task ResendLink(string email, CancellationToken cancellation)
-    {
-        ForgetIfUnknown();
-        var found = await registrants.ReachedBy(Id, new(Name: null, email, Phone: null, Note: null, ExternalId: null), cancellation);
-        RegistrationId[] signUps =
-        [
-            .. from who in found
-               let registration = Journal.Durable.State.Seats.Find(who.Registration)
-               where registration is { GetsNotices: true }
-               orderby registration.TakesPart descending, registration.Order
-               select registration.Id,
-        ];
-        if (signUps.Length > 0)
-        {
-            await store.TryWrite(ParticipantMail.Resend(signUps, Clock.Now()), Clock.Now(), cancellation);
-        }
-
-        SendMailSoon();
     }
 
     private static ImmutableArray<AffectedParticipant> AffectedIn(ImmutableArray<ActivityEvent> events) =>

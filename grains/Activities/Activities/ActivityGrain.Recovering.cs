@@ -1,7 +1,6 @@
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Shared.Removals;
 
 namespace NetworkBackend.Activities;
 
@@ -32,6 +31,4 @@ internal sealed partial class ActivityGrain
             return decision with { Personal = [.. marks, .. mail] };
         }
     }
-
-    private Statement Logged(Removal removal) => RemovalRows.Log(Journal.Stream, removal, Clock.Now());
 }

@@ -1,18 +1,13 @@
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Callers;
-using NetworkBackend.Members;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
 /// <summary>The views of an activity and its registrations, depending on the caller's permissions.</summary>
 internal static class ActivityViews
 {
-    /// <summary>True for editors of the organisers, unless their key's scopes hide participants. All others must not learn who comes.</summary>
-    public static bool ReadsParticipants(Caller by, IEnumerable<OrganisationId> organisers) => by.MayReadRegistrations() && organisers.Any(by.MayEditFor);
-
     public static ActivityView Of(ActivityId id, Activity of, string? reason, Caller by) => new(
         Id: id,
         Revision: of.Revision,

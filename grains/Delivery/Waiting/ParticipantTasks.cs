@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Activities.Access;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
@@ -19,7 +20,7 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
         }
 
         // Somebody who may not read the list could sign a person up, and learn from this task that they come.
-        if (!ActivityViews.ReadsParticipants(by, [centre]))
+        if (!ParticipantAccess.Reads(by, [centre]))
         {
             tasks.RemoveAll(it => it.Type == WaitingTypes.Duplicate);
         }

@@ -1,0 +1,54 @@
+using NetworkBackend.Activities.Participants;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Activities.Certificates;
+
+/// <summary>Issues certificates of attendance, to a registrant or to a companion in their group.</summary>
+internal sealed class CertificateIssuer(
+    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IGrainFactory grains)
+{
+    public async Task<Outcome<ActivityFile>> IssueToCompanion(
+        Caller by, RegistrationId id, string name, ActivityFileFormat format, CancellationToken cancellation)
+    {
+        if (string.IsNullOrWhiteSpace(name))
+        {
+            return ActivityRefusals.NoName;
+        }
+
+        return await Issue(by, id, name.Trim(), format, cancellation);
+    }
+
+    public async Task<Outcome<ActivityFile>> Issue(
+        Caller by, RegistrationId id, string? companion, ActivityFileFormat format, CancellationToken cancellation)
+    {
+        var (who, hidden) = await lookup.ForSeat(by, id, cancellation);
+        var state = activity.State;
+        if ((hidden ?? state.CannotCertify(id)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (who is null || (await lookup.WithName(by, who, cancellation)).Details?.Name is not { } name)
+        {
+            return ActivityRefusals.HolderErased;
+        }
+
+        var registration = state.Seats.Find(id)!;
+        var isRenamed = who.Sent is { } sent && sent.Name != registrants.NameOf(name);
+        if (companion is not null && registration.Party > 1)
+        {
+            registration = registration with { Party = 1 };
+            name = companion;
+        }
+        else if (isRenamed && !activity.AccessOf(by).SeesCorrections(who))
+        {
+            return ActivityRefusals.SeatOnly;
+        }
+
+        var organisers = await grains.NamesOf(state.NamedOrganisers, cancellation);
+        Certificate certificate = new(state.Facts!, registration, name, organisers) { Language = who.Language };
+        return await ActivityFiles.Of(certificate.Sheet, format, cancellation);
+    }
+}

@@ -1,0 +1,205 @@
+using NetworkBackend.Activities.Access;
+using NetworkBackend.Callers;
+using NetworkBackend.DeclaredTexts;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities.Participants;
+
+/// <summary>A person who is about to be registered.</summary>
+/// <param name="Person">The person.</param>
+/// <param name="Registration">The requested registration.</param>
+/// <param name="IsForOther">True if an organiser or a partner registers them.</param>
+/// <param name="First">The registration that the same person has already.</param>
+/// <param name="GetsMail">True if the private link is sent by e-mail.</param>
+internal sealed record NewParticipant(
+    PersonId Person, NewRegistration Registration, bool IsForOther, FirstRegistration? First, bool GetsMail);
+
+/// <summary>
+/// Makes registrations, and changes their seats. What people do with their own is recorded anonymously: only a table
+/// outside the event log links a registration to a person.
+/// </summary>
+internal sealed class Registrar(
+    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IGrainFactory grains)
+{
+    private const int Attempts = 5;
+
+    private readonly Dictionary<PersonId, Task> _inProgress = [];
+
+    /// <inheritdoc cref="IActivityGrain.Register"/>
+    public async Task<Outcome<RegistrationView>> Register(
+        Command command, NewRegistration registration, CancellationToken cancellation)
+    {
+        var by = command.By;
+        if ((registration.Person ?? by.Person) is not { } person)
+        {
+            return activity.AccessOf(by).ForOwn!;
+        }
+
+        // Refuse before any look-up, so that neither the response nor its duration reveals whether the person exists.
+        var isForOther = person != by.Person;
+        if (isForOther && activity.AccessOf(by).ForOthers is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (isForOther && !await grains.Person(person).IsKnown(cancellation))
+        {
+            return activity.State.Hidden(by) ?? ActivityRefusals.NoSuchPerson;
+        }
+
+        return await OneAtATime(person, async () =>
+        {
+            var earlier = isForOther ? await registrants.Of(activity.Id, person, cancellation) : [];
+            var first = await lookup.FirstAmong(earlier, by, cancellation);
+            return await Add(command, new(person, registration, isForOther, first, GetsMail: false), cancellation);
+        });
+    }
+
+    /// <summary>
+    /// Registers somebody from the public form. Anybody can type a name, so a second sign-up counts like a new one,
+    /// and only organisers learn that two seem to be one person's.
+    /// </summary>
+    public async Task<Outcome<RegistrationView>> SignUp(
+        Command command, NewRegistration registration, CancellationToken cancellation)
+    {
+        var details = registration.Details;
+        if (details is null || string.IsNullOrWhiteSpace(details.Name) || !DetailsEdits.IsReachable(details))
+        {
+            return activity.State.Hidden(Caller.Public) ?? ActivityRefusals.NoContact;
+        }
+
+        var sent = registration with { Person = null, ShareOf = null, Details = DetailsEdits.WithoutEmpty(details) };
+        var id = registrants.Made(command);
+        var code = registrants.Links.FirstCode(id, LinkKind.Own);
+
+        // The second click of a double click waits for the first one, and gets the same answer.
+        var outcome = await OneAtATime(registrants.Reached(details), async () =>
+        {
+            var reached = await registrants.ReachedBy(activity.Id, details, cancellation);
+            var same = reached.Where(it => it.Registration != id && Contact.IsSamePerson(it.Details!, details));
+            var first = await lookup.FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
+            NewParticipant participant = new(
+                PrivateLink.PersonOf(code), sent, IsForOther: false, first, GetsMail: details.Email is not null);
+            return await Add(command with { By = PrivateLink.Of(code) }, participant, cancellation);
+        });
+        return outcome.Select(it => it with { Details = null });
+    }
+
+    public Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation)
+    {
+        AppendExtras forgetNotes = new([], [Registrants.ForgetNotes([id])]);
+        return ChangeSeat(command, id, (it, isOwn) => it.Cancel(id, isOwn, activity.Now), forgetNotes, cancellation);
+    }
+
+    public Task<Outcome<RegistrationView>> AcceptOffer(
+        Command command, RegistrationId id, CancellationToken cancellation) =>
+        ChangeSeat(command, id, (it, _) => it.AcceptOffer(id, activity.Now), AppendExtras.None, cancellation);
+
+    public Task<Outcome<RegistrationView>> Choose(
+        Command command, RegistrationId id, AttendanceMode mode, CancellationToken cancellation) =>
+        ChangeSeat(command, id, (it, _) => it.Choose(id, mode, activity.Now), AppendExtras.None, cancellation);
+
+    /// <summary>Records a registration together with its registrant. Call it within <see cref="OneAtATime"/>.</summary>
+    public async Task<Outcome<RegistrationView>> Add(
+        Command command, NewParticipant participant, CancellationToken cancellation)
+    {
+        var (person, registration, isForOther, first, getsMail) = participant;
+        var id = registrants.Made(command);
+        var who = RegistrantOf(command.By, id, participant);
+        var requested = registration with { Person = isForOther ? person : null };
+        var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
+        var tooLong = registration.Details is { } details ? RegistrantDetailsFields.All.Check(details) : null;
+        for (var attempt = 1; ; attempt++)
+        {
+            var all = (await registrants.Of(activity.Id, person, cancellation)).Remove(id);
+
+            // A credential that somebody else made for the person must not tell that they are registered, so only its
+            // own registrations count.
+            var earlier = isForOther
+                ? await lookup.WithinScopes(command.By, all, cancellation)
+                : (await registrants.MadeBy(activity.Id, command.By, cancellation)).Remove(id);
+            Statement[] mail = getsMail ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
+            var outcome = await activity.Record(
+                Anonymised(command, participant),
+                it => it.Register(command.By, id, requested, earlier, activity.Now, first).Unless(tooLong),
+                new([], [Registrants.Remember(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
+                cancellation);
+            if (outcome.Refusal?.Code != ActivityRefusals.ComingMeanwhile.Code || attempt == Attempts)
+            {
+                return outcome.Select(it => it.View(id, who.IsEntered ? who : null) with { PrivateCode = code });
+            }
+
+            // Another activation registered the same person after the look-up. Repeat it with the new state.
+        }
+    }
+
+    /// <summary>
+    /// Serialises registrations of one person. Two decisions based on the same look-up would conflict, and the
+    /// conflict would fail other writes of the batch.
+    /// </summary>
+    public async Task<Outcome<RegistrationView>> OneAtATime(
+        PersonId person, Func<Task<Outcome<RegistrationView>>> register)
+    {
+        while (_inProgress.TryGetValue(person, out var other))
+        {
+            await other;
+        }
+
+        TaskCompletionSource done = new();
+        _inProgress.Add(person, done.Task);
+        try
+        {
+            return await register();
+        }
+        finally
+        {
+            _inProgress.Remove(person);
+            done.SetResult();
+        }
+    }
+
+    private Command Anonymised(Command command, NewParticipant participant) => participant switch
+    {
+        { IsForOther: false } => registrants.Nobodys(command),
+        { Registration.Details: not null } => registrants.WithoutNames(command),
+        _ => command,
+    };
+
+    private Registrant RegistrantOf(Caller by, RegistrationId id, NewParticipant participant)
+    {
+        var registration = participant.Registration;
+        var details = registration.Details;
+        var remembersSent = participant.IsForOther && details is not null
+            && (details.ExternalId is not null || !activity.AccessOf(by).ReadsParticipants);
+        return new(id, participant.Person, registration.Organisation ?? (details is null ? by.Organisation : null))
+        {
+            Details = details,
+            IsEntered = details is not null,
+            MadeWith = participant.IsForOther ? null : by.Key,
+            Sent = remembersSent ? registrants.Sent(registration) : null,
+            Links = registrants.Links.First(id),
+            Language = registration.Language,
+        };
+    }
+
+    private async Task<Outcome<RegistrationView>> ChangeSeat(
+        Command command, RegistrationId id, Func<Activity, bool, Decision<ActivityEvent>> decide, AppendExtras extras,
+        CancellationToken cancellation)
+    {
+        var (who, refusal) = await lookup.ForSeat(command.By, id, cancellation);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var isOwn = who is not null && (who.Person == command.By.Person || who.LinkOf(command.By) is not null);
+        var recorded = isOwn ? registrants.Nobodys(command) : command;
+        var outcome = await activity.Record(recorded, it => decide(it, isOwn), extras, cancellation);
+
+        // If this call is lost, the mailer's next round sends the e-mail.
+        grains.Mailer.LookNow(CancellationToken.None).Ignore();
+        return outcome.Select(it => it.View(id));
+    }
+}

@@ -1,0 +1,31 @@
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities.Participants;
+
+/// <summary>Registrations as callers get them. Each has the person only if a registrant is given.</summary>
+internal static class RegistrationViews
+{
+    extension(Versioned<Activity> activity)
+    {
+        public RegistrationView View(Registration registration, Registrant? who = null) =>
+            ActivityViews.Of(activity, registration, who)
+                with { DetailsUntil = activity.State.ForgetsAt(registration) };
+
+        public RegistrationView View(RegistrationId id, Registrant? who = null) =>
+            activity.View(activity.State.Seats.Find(id)!, who);
+
+        /// <summary>The answer to entering somebody who is registered already.</summary>
+        public Outcome<RegistrationView> AlreadyThere(Registration registration, Registrant? who) =>
+            activity.View(registration, who) with { WasThere = true };
+
+        /// <summary>A refused entry, with the registration that stands in its way.</summary>
+        public Outcome<RegistrationView> Refused(Refusal refusal, Registration registration, Registrant? who)
+        {
+            Refusal[] aboutIds = [ActivityRefusals.OtherName, ActivityRefusals.OtherId, ActivityRefusals.IdsMoved];
+            var view = activity.View(registration, who) with { HasOtherId = aboutIds.Contains(refusal) };
+            return new(view, refusal, Position: 0, Replayed: false);
+        }
+    }
+}

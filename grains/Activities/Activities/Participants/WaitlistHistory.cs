@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities.Participants;
+
+/// <summary>Reads from the event log why each registration got its seat or lost it. It has no names.</summary>
+internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore store)
+{
+    private const int PageSize = 500;
+
+    private Seats Seats => activity.State.Seats;
+
+    public async Task<Outcome<ImmutableArray<SeatEntry>>> Read(
+        Caller by, SeatCursor? after, int limit, CancellationToken cancellation)
+    {
+        if (activity.AccessOf(by).ForWaitlistHistory is { } refusal)
+        {
+            return refusal;
+        }
+
+        var entries = ImmutableArray.CreateBuilder<SeatEntry>();
+        var version = Math.Max(0, (after?.Version ?? 1) - 1);
+        while (entries.Count < limit)
+        {
+            var events = await store.Read(activity.Stream, version, PageSize, cancellation);
+            entries.AddRange(events.SelectMany(Entries).Where(IsAfterCursor).Take(limit - entries.Count));
+            if (events.Length < PageSize)
+            {
+                break;
+            }
+
+            version = events[^1].Version;
+        }
+
+        return entries.ToImmutable();
+
+        bool IsAfterCursor(SeatEntry entry) =>
+            after is null || (entry.Version, entry.Index).CompareTo((after.Version, after.Index)) > 0;
+    }
+
+    private IEnumerable<SeatEntry> Entries(RecordedEvent recorded)
+    {
+        return EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) switch
+        {
+            Registered { RepeatOf: null } it => [Entry(0, it.Registration, StateOf(it), it.Mode, it.Party)],
+            RepeatsConverted it =>
+                from repeat in it.Repeats.Index()
+                let who = Seats.Find(repeat.Item.Registration)!
+                select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
+
+            // A further day of attendance is no decision about seats.
+            SeatsChanged it =>
+                from change in it.Changes.Index()
+                let who = Seats.Find(change.Item.Registration)!
+                where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
+                select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),
+            _ => [],
+        };
+
+        SeatEntry Entry(
+            int index, RegistrationId id, RegistrationState state, AttendanceMode mode, int party,
+            SeatCause cause = SeatCause.Free) =>
+            new(recorded.Version, index, recorded.At, id, state, mode, party, cause);
+    }
+
+    private static RegistrationState StateOf(Registered registered) =>
+        registered.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered;
+}
