@@ -20,5 +20,7 @@ return await ProcessStart.Run(args, async (options, gateway) =>
     await using var app = builder.Build();
     app.UseRequestSpans(options.Telemetry);
     app.MapGateway(options.HasGateway, connects: !options.HasSilo);
-    await BackgroundFailures.Rethrow(app, () => options.HasSilo ? NetworkSilo.Run(app) : app.RunAsync());
+    ProgressBar rebuild = new("events");
+    await BackgroundFailures.Rethrow(
+        app, () => options.HasSilo ? NetworkSilo.Run(app, Console.WriteLine, rebuild.Show) : app.RunAsync());
 });

@@ -8,6 +8,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/benchmarks/measuring.sh"
 . "$root/deploy/benchmarks/clusters.sh"
 . "$root/deploy/benchmarks/mix.sh"
+. "$root/deploy/benchmarks/upgrade.sh"
 
 usage() {
   cat <<'TEXT'
@@ -33,13 +34,14 @@ Modes; without one, the first five run:
   --streams        the cost and delay of streams with 5,000 readers, among 100,000 updates
   --webhooks       delivering to ten thousand webhooks, some of them down
   --costs          the cost of one operation of each kind
+  --upgrade        a whole rebuild with 20,000 updates; with --against, also the upgrade from that build
 
 Options:
   --updates  another number of updates or documents
   --seconds  the length of each measurement; 3 for the mix
   --turns    how often a measurement and its reference alternate
   --warm-up  the most seconds of load before a server is measured; it ends earlier when the rate is level
-  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts and --mix
+  --against  NetworkBackend.Api.dll of another build, as a further reference for --posts, --mix and --upgrade
   --mix-on   runs only this part of --mix; can be repeated
   --tiny     sizes that only show that the modes run; the figures mean nothing
 TEXT
@@ -71,7 +73,8 @@ while [ $# -gt 0 ]; do
       shift 2 ;;
     --tiny) tiny=yes; shift ;;
     --appends | --start | --posts | --registrations | --pages | --mix | --silos | --deep | --responses | --offerings | --files | \
-      --selections | --search | --sources | --streams | --webhooks | --costs) wants "${1#--}" || modes+=("${1#--}"); shift ;;
+      --selections | --search | --sources | --streams | --webhooks | --costs | --upgrade)
+      wants "${1#--}" || modes+=("${1#--}"); shift ;;
     *) refuse_option "$1" ;;
   esac
 done
@@ -118,7 +121,7 @@ if [ -z "${BUILT_BENCH:-}" ]; then
   echo "Building …" >&2
   dotnet build "$root/tests/bench/bench.csproj" -c Release -p:RunAnalyzers=false -v quiet --nologo >&2
 fi
-! wants start posts pages mix silos streams costs || build_program >&2
+! wants start posts pages mix silos streams costs upgrade || build_program >&2
 bench() { dotnet "$bench_program" "$@"; }
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])' 2>/dev/null || shuf -i 20000-40000 -n 1; }

@@ -16,7 +16,8 @@ internal static class DatabasePreparation
         await using var services = new ServiceCollection().AddLogging()
             .AddNetworkStorage(options.WithPatience()).AddNetworkGrains()
             .BuildServiceProvider();
-        var (applied, rebuilt) = await services.GetRequiredService<StorageStart>().PrepareAhead(progress, cancellation);
+        var start = services.GetRequiredService<StorageStart>();
+        var (applied, rebuilt) = await start.PrepareAhead(new(say, progress), cancellation);
         foreach (var sentence in Sentences(applied, rebuilt))
         {
             say(sentence);

@@ -124,33 +124,29 @@ public static class NetworkSilo
 
     /// <summary>Locks the database, migrates its schema and reads the secrets.</summary>
     /// <exception cref="SiloRefusedException">The database cannot be used in its current state.</exception>
-    public static async Task Prepare(IServiceProvider services, CancellationToken cancellation)
+    public static Task Prepare(IServiceProvider services, CancellationToken cancellation) =>
+        Prepare(services, progress: null, cancellation);
+
+    private static async Task Prepare(
+        IServiceProvider services, PreparationProgress? progress, CancellationToken cancellation)
     {
-        await services.GetRequiredService<StorageStart>().Prepare(cancellation);
+        await services.GetRequiredService<StorageStart>().Prepare(cancellation, progress);
         await services.GetRequiredService<KeySecrets>().Prepare();
         await services.GetRequiredService<ClusterJoinDelay>().Wait(cancellation);
     }
 
     /// <summary>Prepares the database and runs the host until it is stopped.</summary>
+    /// <param name="host">The host.</param>
+    /// <param name="say">Called before each slow step of an upgrade.</param>
+    /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be used, another process has taken it, or it was replaced by an older copy.</exception>
-    public static async Task Run(IHost host)
+    public static async Task Run(IHost host, Action<string> say, Action<long, long> progress)
     {
         var claim = host.Services.GetRequiredService<DatabaseClaim>();
+        var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
-        // Orleans' services take a third of a second to create, in which the database can be prepared.
-        Task created = Task.Run(() => host.Services.GetServices<IHostedService>().Count());
-        try
-        {
-            await Prepare(host.Services, host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
-        }
-        catch
-        {
-            // The services must not be disposed while others are being created.
-            await created.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            throw;
-        }
-
-        await created;
+        // Orleans' services must not exist yet: a silo that has not joined five minutes after that is declared dead.
+        await Prepare(host.Services, new(say, progress), stopping);
         try
         {
             await Serve(host);

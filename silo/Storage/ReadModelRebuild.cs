@@ -1,4 +1,5 @@
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Search;
 using NetworkBackend.Silo.Storage.Appending;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
@@ -17,9 +18,9 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
 
     /// <summary>Rebuilds the read model if a schema migration or new search terms require it.</summary>
     /// <param name="cancellation">Cancels it without any change.</param>
-    /// <param name="progress">Called with the number of replayed events, and of all events.</param>
+    /// <param name="progress">Hears of the last event only after the commit.</param>
     /// <returns>1 if it was rebuilt, otherwise 0.</returns>
-    public async Task<int> RunIfDue(CancellationToken cancellation, Action<long, long>? progress = null) =>
+    public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
         await database.Write(IsDue, hasNoTimeLimit: true) && await Run(onlyIfDue: true, progress, cancellation) is not null ? 1 : 0;
 
     /// <summary>Empties the tables and replays all events in the order of their positions, in one transaction.</summary>
@@ -28,7 +29,11 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     public async Task<long> Run(CancellationToken cancellation) => (await Run(onlyIfDue: false, null, cancellation))!.Value;
 
     /// <summary>Returns null if the rebuild was no longer due when this process got the lock of the event log.</summary>
-    private Task<long?> Run(bool onlyIfDue, Action<long, long>? progress, CancellationToken cancellation) => database.Write<long?>(async session =>
+    private Task<long?> Run(bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation) =>
+        database.Write(session => Run(session, onlyIfDue, progress, cancellation), hasNoTimeLimit: true);
+
+    private async ValueTask<long?> Run(
+        ISession session, bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation)
     {
         var head = (await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")))[0];
         if (onlyIfDue && !await IsDue(session))
@@ -36,46 +41,57 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             return null;
         }
 
-        foreach (var table in replays.SelectMany(replay => replay.Tables).Distinct())
+        progress?.Step("Rebuilding the read model and the search index.");
+        var tables = replays.SelectMany(replay => replay.Tables).Distinct().ToList();
+        SqliteSearchIndex? suspended = null;
+        if (database is SqliteDatabase && tables.Contains(SearchDocument.Table))
+        {
+            suspended = await SqliteSearchIndex.Suspend(session);
+        }
+
+        foreach (var table in tables)
         {
             await session.Script($"DELETE FROM {table}");
         }
 
-        var concepts = replays.ToDictionary(replay => replay.Name, StringComparer.Ordinal);
-        var streams = new Dictionary<string, IStreamReplay>(StringComparer.Ordinal);
-        for (long after = 0; after < head; after += Page)
+        await Replay(session, head, progress, cancellation);
+        if (suspended is not null)
         {
-            cancellation.ThrowIfCancellationRequested();
-            var found = await session.Query(
-                [new Statement(events, [after, after + Page])], row => (Stream: row.Text("stream"), Event: EventStore.ToEvent(row)));
-            await Replay(session, [.. found.SelectMany(it => Rows(it.Stream, it.Event))]);
-            progress?.Invoke(Math.Min(after + Page, head), head);
+            await suspended.Resume();
         }
 
         await session.Execute($"DELETE FROM installation WHERE name = {Due}");
+        FailurePoint.Reach("rebuild-indexed");
         await session.Commit();
+        progress?.Replayed(head, head);
         return head;
+    }
 
-        IEnumerable<Statement> Rows(string stream, RecordedEvent it)
+    private async ValueTask Replay(
+        ISession session, long head, PreparationProgress? progress, CancellationToken cancellation)
+    {
+        var lastPositions = await session.Query(
+            $"SELECT max(position) AS position FROM journal GROUP BY stream", row => row.Long("position"));
+        OpenStreams streams = new(replays.ToDictionary(it => it.Name, StringComparer.Ordinal), [.. lastPositions]);
+        for (long after = 0; after < head; after += Page)
         {
-            if (!concepts.TryGetValue(stream.Split('/')[0], out var replay))
-            {
-                return [];
-            }
+            cancellation.ThrowIfCancellationRequested();
+            progress?.Replayed(after, head);
+            var found = await session.Query(
+                [new Statement(events, [after, after + Page])],
+                row => (Stream: row.Text("stream"), Event: EventStore.ToEvent(row)));
 
-            if (!streams.TryGetValue(stream, out var next))
-            {
-                streams.Add(stream, next = replay.Start(stream));
-            }
-
-            return next.Next(it).Select(statement => statement.At(it.Position));
+            // PostgreSQL keeps each version of a feed's counter until the commit, and reads them all at each write.
+            var rows = Increments.Summed([.. found.SelectMany(it => streams.Rows(it.Stream, it.Event))]);
+            await Write(session, [.. rows.Select(it => it.Statement)]);
+            FailurePoint.Reach("rebuild-replayed");
         }
-    }, hasNoTimeLimit: true);
+    }
 
     private static async ValueTask<bool> IsDue(ISession session) =>
         !(await session.Query($"SELECT value FROM installation WHERE name = {Due}", row => row.Text("value"))).IsEmpty;
 
-    private static async ValueTask Replay(ISession session, IReadOnlyList<Statement> rows)
+    private static async ValueTask Write(ISession session, IReadOnlyList<Statement> rows)
     {
         var affected = await session.Execute(rows);
         for (var i = 0; i < affected.Length; i++)
@@ -84,6 +100,32 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
             {
                 throw new InvalidDataException($"the event log violates the rule {rule}");
             }
+        }
+    }
+
+    /// <summary>Keeps the state of a stream only until its last event, so that years of news fit in memory.</summary>
+    private sealed class OpenStreams(Dictionary<string, IReplay> concepts, HashSet<long> lastPositions)
+    {
+        private readonly Dictionary<string, IStreamReplay> open = new(StringComparer.Ordinal);
+
+        public IEnumerable<BatchStatement> Rows(string stream, RecordedEvent recorded)
+        {
+            if (!concepts.TryGetValue(stream.Split('/')[0], out var concept))
+            {
+                return [];
+            }
+
+            if (!open.Remove(stream, out var replay))
+            {
+                replay = concept.Start(stream);
+            }
+
+            if (!lastPositions.Contains(recorded.Position))
+            {
+                open.Add(stream, replay);
+            }
+
+            return replay.Next(recorded).Select(row => BatchStatement.Of(work: 0, row, recorded.Position));
         }
     }
 }

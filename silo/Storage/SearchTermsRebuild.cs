@@ -16,11 +16,19 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     private const string Form = "search-form";
 
     private const int Page = 200;
+    private const int TextsPerReport = 50 * Page;
 
     /// <summary>Runs if the stored terms have an older version. Requests a rebuild of the read model if there were any texts.</summary>
     /// <returns>The number of analysed texts.</returns>
-    public async Task<int> RunIfDue(CancellationToken cancellation) =>
-        await database.Write(IsDue, hasNoTimeLimit: true) ? await database.Write(session => Run(session, cancellation), hasNoTimeLimit: true) : 0;
+    public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null)
+    {
+        if (!await database.Write(IsDue, hasNoTimeLimit: true))
+        {
+            return 0;
+        }
+
+        return await database.Write(session => Run(session, progress, cancellation), hasNoTimeLimit: true);
+    }
 
     private static async ValueTask<bool> IsDue(ISession session)
     {
@@ -29,7 +37,8 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         return forms.IsEmpty || forms[0] < SearchTerms.Form;
     }
 
-    private static async ValueTask<int> Run(ISession session, CancellationToken cancellation)
+    private static async ValueTask<int> Run(
+        ISession session, PreparationProgress? progress, CancellationToken cancellation)
     {
         await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
         if (!await IsDue(session))
@@ -52,6 +61,11 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             if (texts.IsEmpty)
             {
                 break;
+            }
+
+            if (count % TextsPerReport == 0)
+            {
+                progress?.Step(FormattableString.Invariant($"Analysing texts for the search: {count} are done."));
             }
 
             await session.Execute([.. texts.Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body))).Select(it => Statement.Of(

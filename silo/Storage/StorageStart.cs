@@ -24,12 +24,13 @@ internal sealed class StorageStart(
     /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its anchors, and rebuilds derived data if needed.
     /// </summary>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
-    public Task<StorageFound> Prepare(CancellationToken cancellation) => Try(async () =>
+    public Task<StorageFound> Prepare(
+        CancellationToken cancellation, PreparationProgress? progress = null) => Try(async () =>
     {
-        var (version, fresh) = await Open(null, cancellation);
+        var (version, fresh) = await Open(applied: null, progress, cancellation);
         await restore.Prepare(cancellation);
-        await terms.RunIfDue(cancellation);
-        await rebuild.RunIfDue(cancellation);
+        await terms.RunIfDue(cancellation, progress);
+        await rebuild.RunIfDue(cancellation, progress);
         await news.Deliver(cancellation);
         await joint.Correct(cancellation);
         ready.TrySetResult();
@@ -37,28 +38,30 @@ internal sealed class StorageStart(
     });
 
     /// <summary>Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.</summary>
-    /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
+    /// <param name="progress">Hears of the slow steps.</param>
     /// <param name="cancellation">Interrupts it.</param>
     /// <returns>The applied migrations, and whether the read model was rebuilt.</returns>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
-    public Task<(ImmutableArray<Script> Applied, bool Rebuilt)> PrepareAhead(Action<long, long> progress, CancellationToken cancellation) => Try(async () =>
+    public Task<(ImmutableArray<Script> Applied, bool Rebuilt)> PrepareAhead(
+        PreparationProgress progress, CancellationToken cancellation) => Try(async () =>
     {
         List<Script> applied = [];
-        await Open(applied.Add, cancellation);
+        await Open(applied.Add, progress, cancellation);
         await restore.Look(cancellation);
-        await terms.RunIfDue(cancellation);
+        await terms.RunIfDue(cancellation, progress);
         var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
         await news.Deliver(cancellation);
         await joint.Correct(cancellation);
         return (applied.ToImmutableArray(), rebuilt);
     });
 
-    private async Task<(int Version, bool Fresh)> Open(Action<Script>? applied, CancellationToken cancellation)
+    private async Task<(int Version, bool Fresh)> Open(
+        Action<Script>? applied, PreparationProgress? progress, CancellationToken cancellation)
     {
         TryFolder();
         restore.DemandWhole();
         await claim.Take(cancellation);
-        var found = await migrations.Apply(applied);
+        var found = await migrations.Apply(applied, progress);
         await key.Prepare();
         await claim.Enter();
         return found;

@@ -7,6 +7,8 @@ return args switch
 {
     ["baseline", var port, var address] => await Baseline.Run(port, address),
     ["fill", var folder, var database, var updates] => await Fill.Run(folder, database, updates),
+    ["upgrade-data", var folder, var database, var updates] => await UpgradeData.Fill(folder, database, updates),
+    ["request-rebuild", var folder, var database] => await UpgradeData.RequestRebuild(folder, database),
     ["appends", var folder, var database, var seconds] => await Appends.Run(folder, database, seconds),
     ["costs", var address, var keyFile, var server, var database, var number] => await Costs.Run(address, keyFile, server, database, number),
     ["deep", var address, var pages] => await Deep.Run(address, pages),
@@ -36,6 +38,6 @@ return args switch
 static int Usage()
 {
     Console.Error.WriteLine(
-        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners, mix-writer, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
+        "Use one of: baseline PORT ADDRESS, fill FOLDER DATABASE UPDATES, upgrade-data FOLDER DATABASE UPDATES, request-rebuild FOLDER DATABASE, appends FOLDER DATABASE SECONDS, costs ADDRESS KEYFILE PROCESS DATABASE NUMBER, deep ADDRESS PAGES, distance PORT TARGET-PORT MILLISECONDS, responses FOLDER DATABASE, registrations FOLDER DATABASE, files FOLDER DATABASE, offerings FOLDER DATABASE, selections FOLDER SMALL-DATABASE LARGE-DATABASE UPDATES, mix ADDRESS KEYFILE SIZE, mix-partners, mix-writer, sources FOLDER DATABASE SOURCES, webhooks FOLDER DATABASE WEBHOOKS, search FOLDER DATABASE ITEMS QUESTIONS TURNS, streams ADDRESS KEYFILE PROCESS BARE-ADDRESS BARE-PROCESS READERS, bare-streams PORT, long FOLDER DATABASE ENTRIES TURNS, load ADDRESS KEYFILE CENTRES MEMBERS UPDATES SEED");
     return 1;
 }

@@ -6,12 +6,14 @@ namespace NetworkBackend.Bench;
 /// <summary>Creates the storage without a host.</summary>
 internal static class Store
 {
+    public static IServiceCollection Services(string folder, string database) => new ServiceCollection()
+        .AddLogging()
+        .AddNetworkStorage(new() { DataFolder = folder, Database = database is "sqlite" ? null : database })
+        .AddNetworkGrains();
+
     public static async Task<ServiceProvider> Open(string folder, string database)
     {
-        ServiceCollection services = new();
-        services.AddLogging();
-        services.AddNetworkStorage(new() { DataFolder = folder, Database = database is "sqlite" ? null : database }).AddNetworkGrains();
-        var provider = services.BuildServiceProvider();
+        var provider = Services(folder, database).BuildServiceProvider();
         await provider.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);
         return provider;
     }

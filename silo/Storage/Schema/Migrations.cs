@@ -19,9 +19,11 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
 
     /// <summary>Applies all missing migrations in one transaction, in one process at a time.</summary>
     /// <param name="tell">Called with each applied migration, before the commit.</param>
+    /// <param name="progress">Hears of each migration before it runs, unless the database is empty.</param>
     /// <returns>The schema version, and whether the database was empty.</returns>
     /// <exception cref="StartRefusedException">The database has other migrations than this server, or one needs all other servers to stop.</exception>
-    public Task<(int Version, bool Fresh)> Apply(Action<Script>? tell = null) => database.Write(async session =>
+    public Task<(int Version, bool Fresh)> Apply(
+        Action<Script>? tell = null, PreparationProgress? progress = null) => database.Write(async session =>
     {
         await session.LockSchema();
         await session.Script(database.Translate(
@@ -46,6 +48,11 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
             if (script.Number < last)
             {
                 throw new StartRefusedException($"The schema migration {script.Number:D4}-{script.Name} comes before {last:D4}, which the database already has.");
+            }
+
+            if (!applied.IsEmpty)
+            {
+                progress?.Step($"Applying the schema migration {script.Number:D4}-{script.Name}.");
             }
 
             await session.Script(database.Translate(script.Text));

@@ -33,7 +33,14 @@ public class PreparingADatabase
 
         await Change(database, $"DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
 
-        Assert.Equal(["[########################################] 2 of 2 events", "Rebuilt the read model.", "The database is ready for this version."],
+        Assert.Equal(
+            [
+                "Rebuilding the read model and the search index.",
+                "[                                        ] 0 of 2 events",
+                "[########################################] 2 of 2 events",
+                "Rebuilt the read model.",
+                "The database is ready for this version.",
+            ],
             (await Prepares(database)).Split('\n'));
         Assert.Equal(Nothing, await Prepares(database));
         await using var again = await Server.On(database);
