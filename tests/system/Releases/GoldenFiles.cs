@@ -12,6 +12,7 @@ public sealed class GoldenFiles : IAsyncLifetime
         Release.Current.Write(Release.Current.Contracts, WireContract.Text);
         Release.Current.Write(Release.Current.Payloads, WirePayloads.Text);
         Release.Current.Write(Release.Current.Events, RememberingEveryEvent.Text);
+        Release.Current.Write(Release.Current.EventForms, EventForms.Text);
         if (Release.Current.Lacks(Release.Current.Data))
         {
             await WriteData();

@@ -39,6 +39,9 @@ internal sealed record Release(string Version)
     /// <summary>One of each event type, in the form in which it stands in the journal: some take days to happen in the data.</summary>
     public string Events => Named("events.json");
 
+    /// <summary>All fields and enum values of its events. Releases before 0.8.0 lack this file.</summary>
+    public string EventForms => Named("event-forms.json");
+
     /// <summary>The description of its API, as it answered it.</summary>
     public string Description => Named("openapi.json");
 

@@ -1,0 +1,97 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using NetworkBackend.Shared.Search;
+using NetworkBackend.Silo.Storage.Schema;
+
+namespace NetworkBackend.Tests.Releases;
+
+/// <summary>Releases of one compatibility level can share a cluster, so they must store and send the same.</summary>
+[Collection("releases")]
+public class RaisingTheLevel
+{
+    private static Release Last => Release.All.Last(it => it.IsOut);
+
+    [Fact]
+    public async Task changed_events_contracts_or_search_terms_need_a_higher_level()
+    {
+        var level = await NumberIn(Last, "SELECT max(form) FROM schema_script");
+        var changed = await ChangedSince(Last);
+
+        Assert.True(
+            changed.Count == 0 || Migrations.Form > level,
+            $"The {string.Join(" and ", changed)} differ from {Last.Version}. Raise Migrations.Form, "
+            + $"and add a migration that begins with \"-- form {level + 1}\".");
+    }
+
+    [Theory, InlineData("sqlite"), InlineData("postgres")]
+    public void a_migration_stores_the_level_of_the_server(string dialect) =>
+        Assert.Equal(Migrations.Form, Script.Embedded(dialect).Max(it => it.Form));
+
+    [Fact]
+    public async Task a_patch_release_needs_no_full_stop()
+    {
+        var isPatch = Version.Parse(Last.Version).ToString(2) == Version.Parse(Release.Current.Version).ToString(2);
+        var stop = await FullStop.After(Last);
+
+        Assert.False(isPatch && stop is not null, $"The migration {stop?.Name} belongs in a feature release.");
+    }
+
+    [Fact]
+    public async Task all_three_kinds_of_change_are_found_since_0_3_0() =>
+        Assert.Equal(["events", "grain contracts", "search terms"], await ChangedSince(new("0.3.0")));
+
+    [Fact]
+    public void the_form_of_an_event_has_unset_fields_and_all_enum_values() => Assert.Equal(
+        """{"Note":"String","Kind":["Unspecified | Utc | Local"]}""", EventForms.Of(typeof(Example)).ToJsonString());
+
+    [Fact]
+    public void the_golden_file_of_event_forms_equals_the_code_that_writes_it() =>
+        Assert.True(JsonNode.DeepEquals(EventForms.Now(), JsonNode.Parse(EventForms.Text())));
+
+    private static async Task<List<string>> ChangedSince(Release release)
+    {
+        List<string> changed = [];
+        if (HaveEventsChanged(release))
+        {
+            changed.Add("events");
+        }
+
+        if (Differs(release.Contracts, WireContract.Text()))
+        {
+            changed.Add("grain contracts");
+        }
+
+        if (await NumberIn(release, "SELECT value FROM installation WHERE name = 'search-form'") != SearchTerms.Form)
+        {
+            changed.Add("search terms");
+        }
+
+        return changed;
+    }
+
+    private static bool HaveEventsChanged(Release release)
+    {
+        if (File.Exists(release.EventForms) && Differs(release.EventForms, EventForms.Text()))
+        {
+            return true;
+        }
+
+        return Differs(release.Events, RememberingEveryEvent.Text());
+    }
+
+    private static bool Differs(string goldenFile, string now) =>
+        !JsonNode.DeepEquals(JsonNode.Parse(File.ReadAllText(goldenFile)), JsonNode.Parse(now));
+
+    private static async Task<int> NumberIn(Release release, string query)
+    {
+        await using var data = GoldenData.Of(release);
+        return Convert.ToInt32(data.Rows(query).Single()[0], CultureInfo.InvariantCulture);
+    }
+
+    internal sealed record Example(string Note)
+    {
+        public DateTimeKind? Kind { get; init; }
+
+        public bool HasKind => Kind is not null;
+    }
+}
