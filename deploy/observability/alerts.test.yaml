@@ -365,6 +365,18 @@ tests:
         eval_time: 55m
         exp_samples: [{ labels: "{}", value: 1 }]
 
+  - name: a backup finds too little room for those to come
+    interval: 1m
+    input_series:
+      - series: 'network_backup_shortfall_bytes{host_name="a"}'
+        values: 0x30 5000000000x30
+    alert_rule_test:
+      - { eval_time: 29m, alertname: BackupsLackRoom, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="BackupsLackRoom",alertstate="firing"})
+        eval_time: 55m
+        exp_samples: [{ labels: "{}", value: 1 }]
+
   - name: the certificate enters its last 14 days
     interval: 1m
     input_series:

@@ -151,7 +151,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.host_name }} has jumped ahead. Within a day, the server trusts it and deletes by it."
           runbook: docs/operate/runbook.md#the-clock-is-wrong
-      # Neither alert for backups fires after the operator has declared at /drift that they are made elsewhere.
+      # No alert for backups fires after the operator has declared at /drift that they are made elsewhere.
       - alert: BackupMissing
         expr: max(network_backup_missing) > 0
         for: 1h
@@ -166,6 +166,13 @@ groups:
         annotations:
           summary: "The last backup was made more than two days ago."
           runbook: docs/operate/runbook.md#the-last-backup-is-old
+      - alert: BackupsLackRoom
+        expr: max(network_backup_shortfall_bytes) > 0
+        for: 10m
+        labels: { severity: warn }
+        annotations:
+          summary: "The disk with the backups has too little room for those to come."
+          runbook: docs/operate/runbook.md#backups-lack-room
       - alert: CertificateExpires
         expr: min by (host_name) (network_certificate_remaining_seconds) < 14 * 24 * 3600
         for: 10m

@@ -58,7 +58,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     {
         try
         {
-            await copy.Note(BackupNote.Made, began);
+            await copy.Note(database => BackupNote.Made.Write(database, began));
         }
         catch (Exception error) when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
         {

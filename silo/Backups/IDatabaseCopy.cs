@@ -1,4 +1,5 @@
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
 
 namespace NetworkBackend.Silo.Backups;
 
@@ -7,6 +8,10 @@ internal interface IDatabaseCopy
 {
     /// <summary><c>sqlite</c> or <c>postgres</c>.</summary>
     string Kind { get; }
+
+    /// <summary>The most bytes that a copy is expected to take.</summary>
+    /// <exception cref="StartRefusedException">The database cannot be copied.</exception>
+    Task<long> EstimateSize(CancellationToken cancellation);
 
     /// <summary>Copies a consistent snapshot of the database into a folder.</summary>
     /// <returns>The state of the event log in the copy.</returns>
@@ -17,8 +22,8 @@ internal interface IDatabaseCopy
     /// <exception cref="StartRefusedException">It does not.</exception>
     Task Verify(string folder, Action<string> say, CancellationToken cancellation);
 
-    /// <summary>Records a time in the original database.</summary>
-    Task Note(BackupNote note, DateTimeOffset time);
+    /// <summary>Records a fact about backups in the original database.</summary>
+    Task Note(Func<IDatabase, Task> write);
 
     /// <summary>Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.</summary>
     /// <exception cref="StartRefusedException">The target is not empty, or the event log is not intact.</exception>

@@ -49,6 +49,27 @@ internal sealed record Manifest(int Format, DateTimeOffset Began, string Databas
         }
     }
 
+    /// <summary>The first backup whose files match its manifest; null if there is none.</summary>
+    public static async Task<DirectoryInfo?> FirstWhole(
+        IEnumerable<DirectoryInfo> backups, Action<string> say, CancellationToken cancellation)
+    {
+        foreach (var backup in backups)
+        {
+            try
+            {
+                await Read(backup.FullName).Compare(backup.FullName, cancellation);
+                say($"The newest whole backup is {backup.FullName}");
+                return backup;
+            }
+            catch (StartRefusedException damaged)
+            {
+                say($"Skipped a backup. {damaged.Message}");
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Compares every file with its hash.</summary>
     /// <exception cref="StartRefusedException">A file is missing, changed or unknown.</exception>
     public async Task Compare(string folder, CancellationToken cancellation)

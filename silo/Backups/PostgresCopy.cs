@@ -20,15 +20,23 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
 
     public string Kind => "postgres";
 
+    /// <summary>The size of the tables without indexes. The dump is compressed, and so usually smaller.</summary>
+    public async Task<long> EstimateSize(CancellationToken cancellation)
+    {
+        await using var database = Reach(options);
+        await OpenInstallation(database, cancellation);
+        var tables = Statement.Of($"SELECT sum(pg_table_size(relid))::bigint AS bytes FROM pg_stat_user_tables");
+
+        // It has to wait while the nightly erasure rewrites a table.
+        var sizes = await database.Write(it => it.Query([tables], row => row.Long("bytes")), hasNoTimeLimit: true);
+        return sizes[0];
+    }
+
     /// <summary>The manifest and the dump use the same snapshot.</summary>
     public async Task<JournalState> Take(string folder, CancellationToken cancellation)
     {
         await using var database = Reach(options);
-        await database.Open(cancellation);
-        await Demand(database, it => it.Contains("journal_head"), "There is no event log in this database: give the database of the installation with --database.",
-            cancellation);
-        StartRefusedException.ThrowIf(await StartObstacle.Find(database, cancellation));
-
+        await OpenInstallation(database, cancellation);
         var (file, programs) = (Path.Combine(folder, BackupFiles.Postgres), await Programs(database, cancellation));
         await PrivateFile.Open(file, FileMode.CreateNew).DisposeAsync();
         var unreadable = await database.Read(unreadableTables, row => row.Text("name"), cancellation);
@@ -64,10 +72,10 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         say("The archive is readable. deploy/restore.sh verifies the event log in it.");
     }
 
-    public async Task Note(BackupNote note, DateTimeOffset time)
+    public async Task Note(Func<IDatabase, Task> write)
     {
         await using var database = Reach(options);
-        await note.Write(database, time);
+        await write(database);
     }
 
     /// <summary>A table prevents every start on the database until the restore is complete.</summary>
@@ -105,6 +113,17 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     }
 
     private static PostgresDatabase Reach(StorageOptions options) => new(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
+
+    private static async Task OpenInstallation(PostgresDatabase database, CancellationToken cancellation)
+    {
+        await database.Open(cancellation);
+        await Demand(
+            database,
+            it => it.Contains("journal_head"),
+            "There is no event log in this database: give the database of the installation with --database.",
+            cancellation);
+        StartRefusedException.ThrowIf(await StartObstacle.Find(database, cancellation));
+    }
 
     private static async Task Demand(PostgresDatabase database, Func<IReadOnlyList<string>, bool> holds, string sentence, CancellationToken cancellation)
     {

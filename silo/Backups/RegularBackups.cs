@@ -7,9 +7,12 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>
 /// A folder with a backup for each night, of which only the newest stay. What was erased is gone when the last backup from before the erasure is deleted.
 /// </summary>
-internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
+internal sealed partial class RegularBackups(Backup backup, BackupRoom room, TimeProvider clock)
 {
-    /// <summary>Adds a backup. Only when it is complete, deletes the oldest ones. Other files and folders stay as they are.</summary>
+    /// <summary>
+    /// Adds a backup, and deletes the oldest ones: when it is complete, or before if it needs their room. Other files
+    /// and folders stay as they are.
+    /// </summary>
     /// <param name="folder">The folder of all backups. It is created if missing.</param>
     /// <param name="kept">The number of backups to keep, with the new one.</param>
     /// <param name="withSecrets">True to include the secrets.</param>
@@ -26,6 +29,7 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
         }
 
         var name = NameAt(clock.GetUtcNow());
+        await room.Make([.. Newest(Folders(folder, Complete()), name)], cancellation);
         try
         {
             await backup.Make(Path.Combine(folder, name), withSecrets, say, cancellation);
@@ -45,6 +49,9 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
             old.Delete(recursive: true);
             say($"Deleted the old backup {old.FullName}");
         }
+
+        var toCome = kept + 1 - Folders(folder, Complete()).Length;
+        await room.Forecast(new(Path.Combine(folder, name)), toCome, cancellation);
     }
 
     /// <summary>The path of the newest backup in a folder, also if its files are damaged; null if there is none.</summary>
@@ -60,21 +67,9 @@ internal sealed partial class RegularBackups(Backup backup, TimeProvider clock)
             return folder;
         }
 
-        foreach (var backup in Newest(Folders(folder, Complete()), NameAt(now)).Select(it => it.FullName))
-        {
-            try
-            {
-                await Manifest.Read(backup).Compare(backup, cancellation);
-                say($"The newest whole backup is {backup}");
-                return backup;
-            }
-            catch (StartRefusedException damaged)
-            {
-                say($"Skipped a backup. {damaged.Message}");
-            }
-        }
-
-        throw new StartRefusedException($"None of the backups in '{folder}' is whole: fetch one from your other copy.");
+        var whole = await Manifest.FirstWhole(Newest(Folders(folder, Complete()), NameAt(now)), say, cancellation);
+        return whole?.FullName ?? throw new StartRefusedException(
+            $"None of the backups in '{folder}' is whole: fetch one from your other copy.");
     }
 
     private static string NameAt(DateTimeOffset time) => time.ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);

@@ -13,6 +13,18 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 {
     public string Kind => "sqlite";
 
+    public async Task<long> EstimateSize(CancellationToken cancellation)
+    {
+        options.DemandDatabase();
+        secrets.DemandJournalKey();
+        await using var database = Reach(options with { ReadOnly = true });
+        var usedPages = Statement.Of($"""
+            SELECT (page_count - freelist_count) * page_size AS bytes
+            FROM pragma_page_count(), pragma_freelist_count(), pragma_page_size()
+            """);
+        return (await database.Read(usedPages, row => row.Long("bytes"), cancellation))[0];
+    }
+
     public async Task<JournalState> Take(string folder, CancellationToken cancellation)
     {
         options.DemandDatabase();
@@ -31,11 +43,11 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
 
     public Task Verify(string folder, Action<string> say, CancellationToken cancellation) => Verify(folder, secrets.DemandJournalKey(), say, cancellation);
 
-    public async Task Note(BackupNote note, DateTimeOffset time)
+    public async Task Note(Func<IDatabase, Task> write)
     {
         options.DemandDatabase();
         await using var database = Reach(options);
-        await note.Write(database, time);
+        await write(database);
     }
 
     /// <summary>The database file is moved last. An interrupted restore can be repeated until then.</summary>

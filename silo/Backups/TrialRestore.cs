@@ -151,7 +151,7 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
     {
         try
         {
-            await original.Note(BackupNote.Tried, clock.GetUtcNow());
+            await original.Note(database => BackupNote.Tried.Write(database, clock.GetUtcNow()));
         }
         catch (Exception error) when (error is StartRefusedException or StorageException or StatementFailedException or DbException)
         {

@@ -17,8 +17,12 @@ public static class NetworkCopies
     /// <param name="withSecrets">True to include the secrets.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup failed.</exception>
-    public static Task Backup(SiloSettings settings, string folder, bool withSecrets, Action<string> say) => Try("The backup failed", () =>
-        new Backup(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current).Make(folder, withSecrets, say, CancellationToken.None));
+    public static Task Backup(SiloSettings settings, string folder, bool withSecrets, Action<string> say) =>
+        Try("The backup failed", async () =>
+        {
+            await BackupOf(settings).Make(folder, withSecrets, say, CancellationToken.None);
+            await Room(settings, say).Forecast(new(folder), toCome: 1, CancellationToken.None);
+        });
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>
     /// <param name="settings">The installation.</param>
@@ -26,9 +30,9 @@ public static class NetworkCopies
     /// <param name="kept">The number of backups to keep.</param>
     /// <param name="withSecrets">True to include the secrets.</param>
     /// <param name="say">Called with each line of output.</param>
-    /// <exception cref="SiloRefusedException">The backup failed, and no earlier one was deleted.</exception>
+    /// <exception cref="SiloRefusedException">The backup failed. The newest whole one is still there.</exception>
     public static Task BackupAgain(SiloSettings settings, string folder, int kept, bool withSecrets, Action<string> say) => Try("The backup failed", () =>
-        new RegularBackups(new(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current), ProcessClock.Current)
+        new RegularBackups(BackupOf(settings), Room(settings, say), ProcessClock.Current)
             .Add(folder, kept, withSecrets, say, CancellationToken.None));
 
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
@@ -95,6 +99,11 @@ public static class NetworkCopies
         await moved.Open(CancellationToken.None);
         await new MoveTarget(moved).TakeBack(source, CancellationToken.None);
     }
+
+    private static Backup BackupOf(SiloSettings settings) =>
+        new(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current);
+
+    private static BackupRoom Room(SiloSettings settings, Action<string> say) => new(Copy(settings), DiskSpace.Of, say);
 
     private static IDatabaseCopy Copy(SiloSettings settings) =>
         settings.Database is null ? new SqliteCopy(settings.Storage, Secrets(settings)) : new PostgresCopy(settings.Storage);

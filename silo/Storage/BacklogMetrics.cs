@@ -55,6 +55,7 @@ internal sealed class BacklogMetrics(
         {
             upkeep.Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation);
             upkeep.LastBackup = await BackupNote.Made.Read(database, cancellation);
+            upkeep.BackupShortfall = await BackupShortfall.Read(database, cancellation);
         }
         catch (StorageException)
         {

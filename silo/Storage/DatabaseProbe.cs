@@ -33,6 +33,7 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
         return new(version, bytes, roundTrip, await Outbox(database, cancellation), lastBackup, lastTrial, erasures)
         {
             Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation),
+            BackupShortfall = await BackupShortfall.Read(database, cancellation),
         };
     }
 }

@@ -27,6 +27,9 @@ internal sealed class MaintenanceMetrics : IDisposable
         _meter.CreateObservableGauge<int>(
             "network.backup.missing", () => Backups is { } known ? Flag(known == BackupState.Missing) : [],
             "{flag}", "1 if there is no backup, and the operator has not declared that they are made elsewhere.");
+        _meter.CreateObservableGauge(
+            "network.backup.shortfall", () => BackupShortfall,
+            "By", "The room that the disk with the backups lacked for those to come, at the last backup.");
         _meter.CreateObservableGauge<int>(
             "network.disk.full", () => Flag(DiskStatus().State == DiskState.Full), "{flag}", "1 if there is no room to write.");
         _meter.CreateObservableGauge<int>(
@@ -39,6 +42,9 @@ internal sealed class MaintenanceMetrics : IDisposable
     /// <summary>Null until it is known.</summary>
     public BackupState? Backups { get; set; }
 
+    /// <summary>The bytes that the disk with the backups lacks.</summary>
+    public long BackupShortfall { get; set; }
+
     public bool IsClockDoubted { get; set; }
 
     /// <summary>Called when the database refuses a write for lack of room. PostgreSQL's disk can be seen in no other way.</summary>
@@ -46,34 +52,21 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     public DiskStatus DiskStatus()
     {
-        var disk = Disk();
+        var disk = DiskSpace.Of(_folder);
         var state = disk switch
         {
             _ when _refused is { } refused && _clock.GetElapsedTime(refused) < fullFor => DiskState.Full,
-            { Size: > 0, Free: < Nothing } => DiskState.Full,
+            { Free: < Nothing } => DiskState.Full,
             { Free: < Little and var free, Size: var size } when free < LittleOfAll * size => DiskState.Low,
             _ => DiskState.Sufficient,
         };
         return new(state, disk?.Free);
     }
 
-    /// <summary>Free space and size of the disk with the data folder, in bytes; null if they are unknown.</summary>
-    public (long Free, long Size)? Disk()
-    {
-        try
-        {
-            DriveInfo disk = new(Path.GetFullPath(_folder));
-            return (disk.AvailableFreeSpace, disk.TotalSize);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            return null;
-        }
-    }
-
     public void Dispose() => _meter.Dispose();
 
-    private IEnumerable<Measurement<long>> Bytes(Func<(long Free, long Size), long> which) => Disk() is { } disk ? [new(which(disk))] : [];
+    private IEnumerable<Measurement<long>> Bytes(Func<DiskSpace, long> which) =>
+        DiskSpace.Of(_folder) is { } disk ? [new(which(disk))] : [];
 
     private static IEnumerable<Measurement<int>> Flag(bool isSet) => [new(isSet ? 1 : 0)];
 

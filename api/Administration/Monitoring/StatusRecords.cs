@@ -40,10 +40,12 @@ internal sealed record MailStatusResponse(MailState State, DateTimeOffset? Since
 /// <param name="Last">When the last complete one began; null if there was none.</param>
 /// <param name="LastTrialRestore">When a backup was last restored on trial and found intact; null if none was.</param>
 /// <param name="State">Whether there is a recent one.</param>
-internal sealed record BackupResponse(DateTimeOffset? Last, DateTimeOffset? LastTrialRestore, BackupState State);
+/// <param name="ShortfallBytes">The room that their disk lacked for the coming ones, at the last backup.</param>
+internal sealed record BackupResponse(
+    DateTimeOffset? Last, DateTimeOffset? LastTrialRestore, BackupState State, long ShortfallBytes);
 
 /// <summary>The disk, as one silo sees it. A server with a full disk stays ready, because it can still be read.</summary>
-/// <param name="State">Whether there is room to write.</param>
+/// <param name="State">Whether there is room to write. It is also low while the backups lack room.</param>
 /// <param name="FreeBytes">The free space on the disk with the data folder; null if it is unknown.</param>
 internal sealed record DiskResponse(DiskState State, long? FreeBytes);
 
@@ -75,6 +77,12 @@ internal sealed record StatusResponse(
     public static StatusResponse From(InstallationStatus status)
     {
         var facts = status.Database;
+        var disk = status.Disk.State;
+        if (disk == DiskState.Sufficient && facts?.BackupShortfall > 0)
+        {
+            disk = DiskState.Low;
+        }
+
         return new(
             Silos: [.. status.Silos.Select(it => new SiloResponse(it.Address, it.State, it.Version, it.Started, it.Grains))],
             Grains: [.. status.Grains.Select(it => new GrainCountResponse(it.Type, it.Activations))],
@@ -82,9 +90,10 @@ internal sealed record StatusResponse(
                 status.Engine, facts is not null, facts?.Version, facts?.Bytes, facts is null ? null : Math.Round(facts.RoundTrip.TotalMilliseconds, 1)),
             Outbox: facts is null ? null : new(facts.Outbox.Messages, facts.Outbox.Oldest),
             Mail: new(status.Mail, status.MailTrouble?.Since, status.MailTrouble?.Reason),
-            Backup: facts is null ? null : new(facts.LastBackup, facts.LastTrialRestore, facts.Backups),
+            Backup: facts is null ? null
+                : new(facts.LastBackup, facts.LastTrialRestore, facts.Backups, facts.BackupShortfall),
             Erasures: facts?.Erasures is { } erasures ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue) : null,
-            Disk: new(status.Disk.State, status.Disk.Free),
+            Disk: new(disk, status.Disk.Free),
             Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null);
     }
 }

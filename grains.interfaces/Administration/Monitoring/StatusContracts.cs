@@ -93,6 +93,10 @@ public sealed partial record DatabaseFacts(
     /// <summary>Whether there is a recent backup.</summary>
     [Id(0)]
     public BackupState Backups { get; init; }
+
+    /// <summary>The bytes that the disk with the backups lacked for those to come, at the last backup.</summary>
+    [Id(1)]
+    public long BackupShortfall { get; init; }
 }
 
 /// <summary>The state of the installation. It has no secrets, no ids and nothing about people.</summary>

@@ -8,7 +8,17 @@ public sealed class KeepingBackups : IAsyncLifetime
 {
     private readonly SteppingClock clock = new(new(2026, 3, 1, 2, 15, 0, TimeSpan.Zero));
     private readonly string folder = Databases.Folder();
+    private readonly List<string> output = [];
     private FreshDatabase? database;
+
+    /// <summary>The size of the disk in bytes; null for a file system that does not tell it.</summary>
+    private long? diskSize;
+
+    private long Used => new DirectoryInfo(folder).GetFiles("*", SearchOption.AllDirectories).Sum(it => it.Length);
+
+    /// <summary>The days of March that have a backup.</summary>
+    private IEnumerable<string> Days =>
+        There.Where(it => it.StartsWith("2026-03", StringComparison.Ordinal)).Select(it => it[8..10]);
 
     private IEnumerable<string> There => Directory.GetFileSystemEntries(folder).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal);
 
@@ -99,6 +109,116 @@ public sealed class KeepingBackups : IAsyncLifetime
         Assert.Equal(["2026-03-01T02-15-00Z", "2026-03-03T02-15-00Z.damaged", "network.lock"], There);
     }
 
+    [Fact]
+    public async Task a_full_disk_loses_its_oldest_backup_and_gets_a_new_one_each_night()
+    {
+        await Add(kept: 30);
+        diskSize = (long)(3.5 * Used);
+
+        for (var night = 2; night <= 5; night++)
+        {
+            await NextNight(kept: 30);
+        }
+
+        Assert.Equal(["03", "04", "05"], Days);
+        Assert.Equal(2, output.Count(it => it.Contains(" early,", StringComparison.Ordinal)));
+        Assert.True(await Shortfall() > 0);
+    }
+
+    [Theory, InlineData(2, 3.5, true), InlineData(2, 4.5, false), InlineData(7, 8.5, true), InlineData(7, 10, false)]
+    public async Task the_warning_comes_while_the_next_backup_still_fits(int kept, double roomInBackups, bool warns)
+    {
+        await Add(kept);
+        diskSize = (long)(roomInBackups * Used);
+
+        await NextNight(kept);
+
+        Assert.Equal(["01", "02"], Days);
+        Assert.Equal(warns, await Shortfall() > 0);
+    }
+
+    [Fact]
+    public async Task the_only_backup_is_kept_and_a_larger_disk_ends_the_warning()
+    {
+        await Add(kept: 1);
+        diskSize = (long)(1.5 * Used);
+
+        await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 1));
+        Assert.Equal(["01"], Days);
+        Assert.True(await Shortfall() > 0);
+
+        diskSize *= 3;
+        await NextNight(kept: 1);
+        Assert.Equal(0, await Shortfall());
+    }
+
+    [Fact]
+    public async Task nothing_is_deleted_if_that_would_not_make_enough_room()
+    {
+        await Add(kept: 7);
+        await NextNight(kept: 7);
+        diskSize = Used;
+        await using (var storage = await OpenStorage.Open(database!))
+        {
+            await storage.Run($"CREATE TABLE growth AS SELECT zeroblob({Used}) AS content");
+        }
+
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 7));
+
+        Assert.Contains("all were kept", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(["01", "02"], Days);
+    }
+
+    [Fact]
+    public async Task the_newest_whole_backup_and_a_named_one_outlast_a_newer_damaged_one()
+    {
+        await Add(kept: 7);
+        diskSize = (long)(3.5 * Used);
+        Directory.Move(Path.Combine(folder, "2026-03-01T02-15-00Z"), Path.Combine(folder, "before-0.8.0"));
+        await NextNight(kept: 7);
+        await NextNight(kept: 7);
+        await File.AppendAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", DataFiles.Sqlite), "x");
+
+        await NextNight(kept: 7);
+
+        Assert.Equal(["02", "04"], Days);
+        Assert.Contains("before-0.8.0", There);
+    }
+
+    [Fact]
+    public async Task a_missing_database_costs_no_backup_on_a_full_disk()
+    {
+        await Add(kept: 7);
+        await NextNight(kept: 7);
+        diskSize = (long)(1.25 * Used);
+        File.Delete(Path.Combine(database!.Folder, DataFiles.Sqlite));
+
+        await Assert.ThrowsAsync<StartRefusedException>(() => NextNight(kept: 7));
+
+        Assert.Equal(["01", "02"], Days);
+    }
+
+    [PostgresFact]
+    public async Task a_dump_of_random_bytes_is_within_its_estimate()
+    {
+        await using var postgres = await Databases.Fresh(DatabaseKind.Postgres);
+        await using var storage = await OpenStorage.Open(postgres);
+        await storage.Run("CREATE TABLE growth AS SELECT sha512(n::text::bytea) FROM generate_series(1, 30000) n");
+        PostgresCopy copy = new(postgres.Options);
+
+        await copy.Take(folder, default);
+        await copy.Note(it => BackupShortfall.Write(it, 5_000_000_000));
+
+        Assert.InRange(await copy.EstimateSize(default), Used, 3 * Used);
+        Assert.Equal(5_000_000_000, await BackupShortfall.Read(storage.Database, default));
+    }
+
+    private async Task<long> Shortfall()
+    {
+        await using var reached = OpenStorage.Reach(database!.Options);
+        return await BackupShortfall.Read(reached, default);
+    }
+
     private Task NextNight(int kept)
     {
         clock.Step(TimeSpan.FromDays(1));
@@ -108,7 +228,9 @@ public sealed class KeepingBackups : IAsyncLifetime
     private Task Add(int kept)
     {
         Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
-        Backup backup = new(database.Options, new SqliteCopy(database.Options, secrets), secrets, clock);
-        return new RegularBackups(backup, clock).Add(folder, kept, withSecrets: false, _ => { }, CancellationToken.None);
+        SqliteCopy copy = new(database.Options, secrets);
+        Backup backup = new(database.Options, copy, secrets, clock);
+        BackupRoom room = new(copy, _ => diskSize is { } size ? new(size - Used, size) : null, output.Add);
+        return new RegularBackups(backup, room, clock).Add(folder, kept, withSecrets: false, output.Add, default);
     }
 }

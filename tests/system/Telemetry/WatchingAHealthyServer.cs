@@ -14,7 +14,7 @@ public class WatchingAHealthyServer
     private static readonly string[] gauges =
     [
         "network.untold.age", "network.unanchored.age", "network.webhooks.behind", "network.backup.age", "network.backup.missing",
-        "network.disk.full", "network.clock.doubted",
+        "network.disk.full", "network.clock.doubted", "network.backup.shortfall",
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

@@ -38,6 +38,19 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
         await Waiting.Until(async () => (await gateway.Public.Get("/health/ready")).Status == 200);
     }
 
+    [Fact]
+    public async Task a_shortfall_for_backups_shows_at_the_desk_and_in_the_status()
+    {
+        await BackupShortfall.Write(gateway.Services.GetRequiredService<IDatabase>(), 2_500_000);
+
+        using var visitor = await SignedInOperator.At(gateway);
+        var status = (await gateway.Operator.Get("/v1/status")).Json;
+
+        Assert.Contains("Disken mangler 3 MB til de neste sikkerhetskopiene", visitor.Text, StringComparison.Ordinal);
+        Assert.Equal(2_500_000, status.GetProperty("backup").GetProperty("shortfallBytes").GetInt64());
+        Assert.NotEqual("sufficient", await StateOf("disk"));
+    }
+
     private async Task<string?> StateOf(string part) =>
         (await gateway.Operator.Get("/v1/status")).Json.GetProperty(part).GetProperty("state").GetString();
 }
