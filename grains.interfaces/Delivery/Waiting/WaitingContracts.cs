@@ -150,7 +150,7 @@ public static class WaitingTypes
     /// <summary>Accept or decline to co-publish another centre's update.</summary>
     public const string Consent = "update.invited";
 
-    /// <summary>Accept the new content of another centre's update, which has no longer the centre's name.</summary>
+    /// <summary>Accept the new content of another centre's update. Until then, your centre is not named.</summary>
     public const string Changed = "update.changed";
 
     /// <summary>Read what other centres answered about the centre's own update.</summary>
