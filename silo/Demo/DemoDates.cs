@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Calendars;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Weekly;

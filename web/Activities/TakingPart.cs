@@ -33,11 +33,18 @@ internal static class TakingPart
         /// </summary>
         private string? Meetings(ActivityView it, DateTimeOffset now)
         {
-            var days = it.Programme.GroupBy(session => NorwegianDates.Local(session.Starts).Date).ToArray();
-            return days.Length < 2 || (days[^1].Key - days[0].Key).Days < days.Length ? null
-                : $"{days.Length} {words["ganger", "gonger", "sessions"]}, "
-                    + $"{NorwegianDates.Span(days[0].Min(one => one.Starts), days[0].Max(one => one.Ends), words, now)} "
-                + $"{words.Until} {NorwegianDates.Day(days[^1].First().Starts, words, now)}";
+            var days = it.CourseDays;
+            if (days.Zip(days.Skip(1)).All(pair => Nights(pair.First.Ends - ActivityView.Night, pair.Second.Starts) <= 1))
+            {
+                return null;
+            }
+
+            return $"{days.Length} {words["ganger", "gonger", "sessions"]}, "
+                + $"{NorwegianDates.Span(days[0].Starts, days[0].Ends, words, now)} "
+                + $"{words.Until} {NorwegianDates.Day(days[^1].Ends - ActivityView.Night, words, now)}";
+
+            static int Nights(DateTimeOffset from, DateTimeOffset to) =>
+                (NorwegianDates.Local(to).Date - NorwegianDates.Local(from).Date).Days;
         }
 
         /// <summary>Says that it was moved, until it begins; null for others.</summary>

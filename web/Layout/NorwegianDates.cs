@@ -94,13 +94,14 @@ public static class NorwegianDates
     /// <summary>Formats the date of today, e.g. "Mandag 21. desember".</summary>
     public static string Today(SiteWords words, DateTimeOffset now) => Capital($"{Weekday(Local(now), words)} {Day(now, words, now)}");
 
-    /// <summary>Formats one or more near days, e.g. "24. desember" or "24.–26. desember".</summary>
-    public static string Days(DateOnly first, DateOnly last, InterfaceWords words)
+    /// <summary>Formats one or more days, e.g. "24.–26. desember"; with a year that is not that of today.</summary>
+    public static string Days(DateOnly first, DateOnly last, InterfaceWords words, DateOnly? today = null)
     {
         var (from, to) = (first.ToDateTime(default), last.ToDateTime(default));
-        return first == last ? Day(to, to.Year, words)
-            : from.Month == to.Month ? $"{Ordinal(from, words)}–{Day(to, to.Year, words)}"
-            : $"{Day(from, from.Year, words)} – {Day(to, to.Year, words)}";
+        var end = Day(to, today?.Year ?? to.Year, words);
+        return first == last ? end
+            : (from.Year, from.Month) == (to.Year, to.Month) ? $"{Ordinal(from, words)}–{end}"
+            : $"{Day(from, from.Year, words)} – {end}";
     }
 
     /// <summary>Formats a time range within a day, e.g. "8–15.30".</summary>

@@ -97,6 +97,10 @@ public sealed partial record ActivityView(
     [Id(9)]
     public CourseHistory? History { get; init; }
 
+    /// <summary>When it meets, if its programme has several days; otherwise empty.</summary>
+    [Id(30)]
+    public ImmutableArray<CourseDay> CourseDays { get; init; } = [];
+
     /// <summary>True if the public can sign up, here or at <see cref="ActivityProfile.SignUpUrl"/>.</summary>
     public bool TakesSignUps(DateTimeOffset now)
     {

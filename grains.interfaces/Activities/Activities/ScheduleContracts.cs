@@ -57,7 +57,19 @@ public sealed partial record ParticipantFollowUp(RegistrationId Id, FollowUpKind
 /// <param name="Day">The day in Norway.</param>
 /// <param name="Starts">Its new start; null to drop it.</param>
 [GenerateSerializer, Immutable, Alias("day-move")]
-public sealed partial record DayMove(DateOnly Day, Moment? Starts);
+public sealed partial record DayMove(DateOnly Day, Moment? Starts)
+{
+    /// <summary>Its new end; null keeps its length.</summary>
+    [Id(0)]
+    public Moment? Ends { get; init; }
+}
+
+/// <summary>One day of a course.</summary>
+/// <param name="Day">The day in Norway on which it starts.</param>
+/// <param name="Starts">Its start.</param>
+/// <param name="Ends">Its end.</param>
+[GenerateSerializer, Immutable, Alias("course-day")]
+public sealed partial record CourseDay(DateOnly Day, DateTimeOffset Starts, DateTimeOffset Ends);
 
 /// <summary>A day of a course as it was held, before the rest of the course changed.</summary>
 [GenerateSerializer, Immutable, Alias("held-day")]

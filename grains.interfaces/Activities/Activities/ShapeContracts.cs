@@ -67,6 +67,10 @@ public sealed partial record ShapeChange(
     /// <summary>Single days of a course that move or are dropped.</summary>
     [Id(3)]
     public ImmutableArray<DayMove> Days { get; init; } = [];
+
+    /// <summary>One more day of a course, as its only session.</summary>
+    [Id(10)]
+    public ProgrammeSession? AddedDay { get; init; }
 }
 
 /// <summary>The result of a format or schedule change.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
@@ -31,6 +32,13 @@ internal sealed partial record Activity
     /// <summary>Proposes one more date. With the first, the activity's own time becomes a proposal too.</summary>
     public Decision<ActivityEvent> AddDate(Caller by, ActivityTime date)
     {
+        // Without an end it keeps its length, as a course has to.
+        if (Facts is not null && date is { Starts: { Local.Year: > 1 and < 9000 } start, Ends: null })
+        {
+            var end = Schedule.EndFrom(Oslo.InstantAt(start.Local.Value));
+            date = date with { Ends = end is null ? null : new(end, null) };
+        }
+
         var earlier = Dates.IsEmpty && Facts?.Times is { Starts: { } starts, Ends: { } ends } ? [new(starts, ends, [])] : Dates;
         return OfferDates(by, [.. earlier.Select(TimeOf), date]);
     }

@@ -74,7 +74,8 @@ internal sealed partial record Activity
             && !PlannedDays.Meetings(facts.Times, facts.Programme).SequenceEqual(Schedule.Meetings);
         var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHalt.None;
         var reshapes = shape.To != Shape
-            || shape is not { Starts: null, Ends: null, Days.IsEmpty: true }
+            || shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null }
+            || (change.Programme is not null && schedule.Value?.Times != Times)
             || (IsPublic && seats is not null && TakesSeats(seats))
             || (isExplained && (hasOtherPlace || hasOtherDays));
         if (!reshapes)
@@ -107,7 +108,8 @@ internal sealed partial record Activity
     private Decision<ActivityEvent> ChangeAfterShape(
         Caller by, ActivityChange change, ActivityContext context, DateTimeOffset now)
     {
-        var edited = Change(by, basedOn: null, change with { Pools = null }, context, now);
+        var rest = change with { Pools = null, Programme = change.Time is null ? null : change.Programme };
+        var edited = Change(by, basedOn: null, rest, context, now);
         if (edited.Refusal is not null || change.Programme is null || edited.Events.Any(it => it is ActivityChanged))
         {
             return edited;
@@ -124,6 +126,12 @@ internal sealed partial record Activity
         if (programme is null)
         {
             return Schedule.Rescheduled(shape, needsComingDay, now);
+        }
+
+        if (Schedule.Meetings.Length > 1 && shape is { Starts: null, Ends: null })
+        {
+            var course = Schedule.Replanned(programme.Value, shape, needsComingDay, now);
+            return course.Refusal ?? Schedule.DropsAttendedDay(course.Value!, now) ?? CheckLimits(course.Value!) ?? course;
         }
 
         var withoutProgramme = Schedule with { Facts = Facts! with { Programme = [] } };
@@ -169,7 +177,7 @@ internal sealed partial record Activity
         }
 
         var isRescheduled = !schedule.Value!.Equals(Facts);
-        var moved = isRescheduled && change.Starts is not null;
+        var moved = isRescheduled && Schedule.IsWhollyMovedBy(change, now);
         ActivityReshaped reshaped = new(change.To, format, times!, schedule.Value.Programme, change.Unanswered, reasonHash, now)
         {
             HasOtherPlace = hasOtherPlace,

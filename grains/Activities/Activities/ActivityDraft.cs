@@ -113,7 +113,7 @@ internal static class ActivityDraft
             && pool.Shares.All(it => it.Seats >= 1 && organisers.Contains(it.Centre))
             && pool.Shares.Select(it => it.Centre).Distinct().Count() == pool.Shares.Length);
 
-    private static (ImmutableArray<ShownSession> Sessions, Refusal? Refusal) SessionsOf(ImmutableArray<ProgrammeSession> programme)
+    public static (ImmutableArray<ShownSession> Sessions, Refusal? Refusal) SessionsOf(ImmutableArray<ProgrammeSession> programme)
     {
         var sessions = ImmutableArray.CreateBuilder<ShownSession>();
         foreach (var it in programme)

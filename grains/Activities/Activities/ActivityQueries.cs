@@ -52,6 +52,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             IsUnlisted = facts.IsUnlisted,
             CertificateAfter = facts.CertificateAfter,
             Days = PlannedDays.Of(facts.Times, facts.Programme),
+            CourseDays = PlannedDays.OfCourse(facts),
             Welcome = facts.Welcome,
             MovedFrom = facts.MovedFrom,
             SignUpUntil = facts.SignUpUntil,

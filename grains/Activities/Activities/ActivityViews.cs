@@ -36,6 +36,7 @@ internal static class ActivityViews
         IsUnlisted = of.Facts.IsUnlisted,
         CertificateAfter = of.CertificateAfter,
         Days = of.Days,
+        CourseDays = PlannedDays.OfCourse(of.Facts),
         Welcome = of.Facts.Welcome,
         MovedFrom = of.Facts.MovedFrom,
         SignUpUntil = of.Facts.SignUpUntil,

@@ -7,6 +7,11 @@ namespace NetworkBackend.Activities;
 /// <summary>The days of an activity over several, as dates in Norway. What goes on after midnight belongs to the day on which it began.</summary>
 internal static class PlannedDays
 {
+    /// <summary>
+    /// People go home between two days that are farther apart. A trip can have days without sessions.
+    /// </summary>
+    private const int LongestGapOfStay = 3;
+
     /// <summary>An activity that is not longer has one day, also overnight.</summary>
     private static readonly TimeSpan oneDay = TimeSpan.FromHours(12);
 
@@ -48,8 +53,23 @@ internal static class PlannedDays
                select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
         ];
         var isCourse = days.Length > 1 && days.DistinctBy(it => it.Day).Count() == days.Length;
-        return isCourse ? days : [new(Oslo.DayOf(starts), starts, ends)];
+        return isCourse ? WithOwnTimes(days, starts, ends) : [new(Oslo.DayOf(starts), starts, ends)];
     }
+
+    /// <summary>The meetings if there are several, and otherwise none.</summary>
+    public static ImmutableArray<CourseDay> OfCourse(ActivityFacts facts)
+    {
+        if (facts.Programme.Length < 2 || Meetings(facts.Times, facts.Programme) is not { Length: > 1 } meetings)
+        {
+            return [];
+        }
+
+        return [.. meetings.Select(it => new CourseDay(it.Day, it.Starts, it.Ends))];
+    }
+
+    /// <summary>True for a weekly course, and false for a conference or a trip.</summary>
+    public static bool HasBreaks(ImmutableArray<ActivityDay> days) =>
+        days.Zip(days.Skip(1)).Any(it => Oslo.DaysBetween(it.First.Ends, it.Second.Starts) > LongestGapOfStay);
 
     /// <summary>When each day begins. Without a programme that says so, it is at the same hour as the first.</summary>
     public static IEnumerable<DateTimeOffset?> Starts(ActivityFacts facts)
@@ -76,5 +96,29 @@ internal static class PlannedDays
 
         var possible = Math.Clamp(day.DayNumber, AgendaSelection.Earliest.DayNumber, AgendaSelection.Latest.DayNumber);
         return new[] { Oslo.EndOf(DateOnly.FromDayNumber(possible)), Starts(facts).LastOrDefault() }.Min();
+    }
+
+    /// <summary>
+    /// The first day begins with the activity, and the last ends with it. Around a course with breaks, whole days without
+    /// sessions only make room for more: its last evening must not invite people for a week.
+    /// </summary>
+    private static ImmutableArray<ActivityDay> WithOwnTimes(
+        ImmutableArray<ActivityDay> days, DateTimeOffset starts, DateTimeOffset ends)
+    {
+        var first = days[0];
+        if (starts < first.Starts && !IsRoom(starts, first.Starts))
+        {
+            days = days.SetItem(0, new(Oslo.DayOf(starts), starts, first.Ends));
+        }
+
+        var last = days[^1];
+        if (ends > last.Ends && !IsRoom(last.Ends, ends))
+        {
+            days = days.SetItem(days.Length - 1, last with { Ends = ends });
+        }
+
+        return days;
+
+        bool IsRoom(DateTimeOffset from, DateTimeOffset to) => Oslo.DaysBetween(from, to) > 1 && HasBreaks(days);
     }
 }

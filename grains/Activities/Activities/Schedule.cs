@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Agendas;
+using NetworkBackend.Calendars;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 
@@ -43,7 +44,7 @@ internal sealed record Schedule(
     {
         var days = PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => it.Day);
         var dropped = HeldDays(now).ExceptBy(days, it => it.Day);
-        return dropped.Any(it => WasAttended(it, now)) ? ActivityRefusals.DayWasHeld : null;
+        return dropped.Any(it => WasAttended(it.Starts, now)) ? ActivityRefusals.DayWasHeld : null;
     }
 
     public CourseHistory? HistoryAfter(
@@ -70,7 +71,8 @@ internal sealed record Schedule(
         var announced = days.Count < Meetings.Length ? Meetings : next;
         var dropped = announced.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
         CourseHistory history = new(
-            [.. (History?.Held ?? []).UnionBy(held, it => it.Starts).Where(it => days.Contains(Oslo.DayOf(it.Starts)))],
+            [.. (History?.Held ?? []).UnionBy(held, it => Oslo.DayOf(it.Starts))
+                .Where(it => days.Contains(Oslo.DayOf(it.Starts)))],
             [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day)).OrderBy(it => it.Starts)],
             droppedFirstDay);
         return history is { Held: [], Dropped: [], DroppedFirstDay: null } ? null : history;
@@ -79,7 +81,8 @@ internal sealed record Schedule(
     /// <summary>The times and the programme after a change.</summary>
     public Outcome<ActivityFacts> Rescheduled(ShapeChange change, bool needsComingDay, DateTimeOffset now)
     {
-        var isSame = change is { Starts: null, Ends: null, Days.IsEmpty: true };
+        var keepsDays = change is { Days.IsEmpty: true, AddedDay: null };
+        var isSame = keepsDays && change is { Starts: null, Ends: null };
         if (change.To is ActivityShape.Postponed or ActivityShape.Cancelled)
         {
             return isSame ? Facts : ActivityRefusals.DateOfNothing;
@@ -97,10 +100,10 @@ internal sealed record Schedule(
             return ActivityRefusals.DateToCome;
         }
 
-        var moved = (starts, change.Days.IsEmpty) switch
+        var moved = (starts, keepsDays) switch
         {
             (null, true) => Facts,
-            (null, false) => WithDaysMoved(change.Days, now),
+            (null, false) => WithDaysMoved(change.Days, now, change.AddedDay),
             ({ } next, true) => WithNextStart(next, now),
             _ => ActivityRefusals.WrongDays,
         };
@@ -110,6 +113,54 @@ internal sealed record Schedule(
         }
 
         return isSame || !moved.Succeeded ? moved : WithEnd(moved.Value, ends ?? moved.Value.Times.Ends);
+    }
+
+    /// <summary>The same for a course that also gets a new programme. Its start and end follow its days.</summary>
+    public Outcome<ActivityFacts> Replanned(
+        ImmutableArray<ProgrammeSession> programme, ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    {
+        var (sessions, refusal) = ActivityDraft.SessionsOf(programme);
+        if (refusal is not null || (sessions.IsEmpty && PlannedDays.HasBreaks(Meetings)))
+        {
+            return refusal ?? ActivityRefusals.WrongDays;
+        }
+
+        var replanned = this with { Facts = Facts with { Times = TimesAround(sessions), Programme = sessions } };
+        if (replanned.Times.Ends <= replanned.Times.Starts)
+        {
+            return ActivityRefusals.EndsBefore;
+        }
+
+        if (IsPublic && replanned.Times.Starts < Times.Starts && replanned.HasBegun(now))
+        {
+            return ActivityRefusals.DateToCome;
+        }
+
+        // Staff can write a new date both in the list of days and in the programme.
+        var dates = replanned.Meetings.Select(it => it.Day).ToHashSet();
+        var written = dates.Except(Meetings.Select(it => it.Day)).ToHashSet();
+        var rest = change with
+        {
+            Days = change.Days.RemoveAll(it => !dates.Contains(it.Day) && IsSettled(it)),
+            AddedDay = change.AddedDay is { } added && IsWritten(added.Starts) ? null : change.AddedDay,
+        };
+        return replanned.Rescheduled(rest, needsComingDay, now);
+
+        bool IsSettled(DayMove move) => written.Count == 0 || move.Starts is null || IsWritten(move.Starts);
+
+        bool IsWritten(Moment start) => Oslo.InstantOf(start).Instant is { } at && written.Contains(Oslo.DayOf(at));
+    }
+
+    /// <summary>
+    /// True if a change gives all that is to come another start, so that people are asked if they can.
+    /// </summary>
+    public bool IsWhollyMovedBy(ShapeChange change, DateTimeOffset now)
+    {
+        var retimed = change.Days.RemoveAll(it => it.Starts is null || it.Ends is null);
+        return change.Starts is not null || (!retimed.IsEmpty && Meetings.Where(it => it.Starts > now).All(Moves));
+
+        bool Moves(ActivityDay day) =>
+            retimed.Any(it => it.Day == day.Day && Oslo.InstantOf(it.Starts!).Instant != day.Starts);
     }
 
     /// <summary>The end after the whole activity has moved, by local time.</summary>
@@ -148,6 +199,11 @@ internal sealed record Schedule(
     public bool IsMovedFrom(Schedule earlier) =>
         Times.Period != earlier.Times.Period || Meetings.Except(earlier.Meetings).Any();
 
+    public static IEnumerable<ShownSession> Moved(
+        IEnumerable<ShownSession> sessions, DateTimeOffset from, DateTimeOffset to) =>
+        sessions.Select(
+            it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) });
+
     /// <summary>
     /// The days that have begun, of a course under way. Days that passed while it was postponed were not held.
     /// </summary>
@@ -155,20 +211,16 @@ internal sealed record Schedule(
     {
         if (IsHalted)
         {
-            return [.. Meetings.SkipLast(1).Where(day => History?.Held.Any(it => it.Starts == day.Starts) == true)];
+            var held = (History?.Held ?? []).Select(it => Oslo.DayOf(it.Starts));
+            return [.. Meetings.SkipLast(1).IntersectBy(held, it => it.Day)];
         }
 
         var isUnderWay = IsPublic && Meetings.Any(it => it.Starts > now);
         return isUnderWay ? Meetings.RemoveAll(it => it.Starts > now) : [];
     }
 
-    private bool WasAttended(ActivityDay day, DateTimeOffset now) =>
-        day.Starts <= now && Attended.Contains(PlannedDays.Of(day.Starts, Times.Starts!.Value));
-
-    private static IEnumerable<ShownSession> Moved(
-        IEnumerable<ShownSession> sessions, DateTimeOffset from, DateTimeOffset to) =>
-        sessions.Select(
-            it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) });
+    private bool WasAttended(DateTimeOffset start, DateTimeOffset now) =>
+        start <= now && Attended.Contains(PlannedDays.Of(start, Times.Starts!.Value));
 
     /// <summary>
     /// A course's days come from its programme, so that has to follow a new end.
@@ -214,63 +266,102 @@ internal sealed record Schedule(
         return WithDaysMoved([.. moves], now);
     }
 
-    private Outcome<ActivityFacts> WithDaysMoved(ImmutableArray<DayMove> moves, DateTimeOffset now)
+    private Outcome<ActivityFacts> WithDaysMoved(
+        ImmutableArray<DayMove> moves, DateTimeOffset now, ProgrammeSession? added = null)
     {
-        var meetings = Meetings;
-        var named = moves.Select(it => it.Day).ToArray();
-        if (meetings.Length < 2 || meetings.Count(it => named.Contains(it.Day)) != moves.Length)
+        var before = ProgrammeDay.AllOf(Facts);
+        var days = before.Where(day => !moves.Any(it => day.IsOn(it.Day))).ToList();
+        if (before.IsEmpty || days.Count + moves.Length != before.Length)
         {
             return ActivityRefusals.WrongDays;
         }
 
-        if (meetings.Any(it => named.Contains(it.Day) && WasAttended(it, now)))
+        foreach (var move in moves)
         {
-            return ActivityRefusals.DayWasHeld;
-        }
-
-        List<ShownSession> sessions = [];
-        foreach (var day in meetings)
-        {
-            var move = moves.FirstOrDefault(it => it.Day == day.Day);
-            var (starts, refusal) = move?.Starts is { } moment ? Oslo.InstantOf(moment) : (null, null);
-            if (refusal is not null || starts <= now)
+            var (moved, refusal) = Move(before.First(it => it.IsOn(move.Day)), move, now);
+            if (refusal is not null)
             {
-                return refusal ?? ActivityRefusals.DateToCome;
+                return refusal;
             }
 
-            sessions.AddRange(move is { Starts: null } ? [] : SessionsOf(day, starts));
+            days.AddRange(moved is null ? [] : [moved]);
         }
 
-        if (sessions.Count == 0)
+        var (sessions, misplanned) = ActivityDraft.SessionsOf(added is null ? [] : [added]);
+        if (misplanned is not null || sessions.Any(it => it.Starts <= now))
+        {
+            return misplanned ?? ActivityRefusals.DateToCome;
+        }
+
+        days.AddRange(sessions.Select(it => new ProgrammeDay(it.Starts, it.Ends, [it])));
+        if (ProgrammeDay.Compose(Facts, days) is not { } facts)
         {
             return ActivityRefusals.WrongDays;
         }
 
-        var facts = WithSessions([.. sessions.OrderBy(it => it.Starts)]);
-        if (moves.Count(it => it.Starts is not null) == meetings.Length)
+        if (moves.Count(it => it.Starts is not null) == before.Length)
         {
             facts = facts with { SignUpUntil = SignUpUntilFrom(facts.Times.Starts, now) };
         }
 
-        var left = meetings.Length - moves.Count(it => it.Starts is null);
-        return PlannedDays.Meetings(facts.Times, facts.Programme).Length == left ? facts : ActivityRefusals.WrongDays;
+        return WithRoomKept(facts);
     }
 
-    private IEnumerable<ShownSession> SessionsOf(ActivityDay day, DateTimeOffset? movedTo)
+    /// <summary>
+    /// The day at its new time; null if it is dropped. One that is under way can still get another end.
+    /// </summary>
+    private (ProgrammeDay? Day, Refusal? Refusal) Move(ProgrammeDay day, DayMove move, DateTimeOffset now)
     {
-        var first = Times.Starts!.Value;
-        var sessions = Facts.Programme.Where(
-            it => PlannedDays.Of(it.Starts, first) == PlannedDays.Of(day.Starts, first));
-        return movedTo is { } to ? Moved(sessions, day.Starts, to) : sessions;
+        var (starts, notStarts) = move.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
+        var (ends, notEnds) = move.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
+        var goesOn = starts == day.Starts && ends > now;
+        var refusal = (notStarts ?? notEnds) switch
+        {
+            _ when !goesOn && WasAttended(day.Sessions[0].Starts, now) => ActivityRefusals.DayWasHeld,
+            { } mistimed => mistimed,
+            _ when !goesOn && starts <= now => ActivityRefusals.DateToCome,
+            _ when ends <= starts => ActivityRefusals.EndsBefore,
+            _ => null,
+        };
+        if (refusal is not null || starts is null)
+        {
+            return (null, refusal);
+        }
+
+        return day.At(starts.Value, ends) is { } moved ? (moved, null) : (null, ActivityRefusals.OutsideOfIt);
     }
 
-    /// <summary>The start and the end follow the first and the last session, if those have changed.</summary>
-    private ActivityFacts WithSessions(ImmutableArray<ShownSession> sessions)
+    /// <summary>
+    /// A start or an end that only makes room for more sessions stays until the day next to it changes.
+    /// </summary>
+    private ActivityFacts WithRoomKept(ActivityFacts facts)
     {
+        var starts = facts.Times.Starts == Meetings[0].Starts ? Times.Starts : facts.Times.Starts;
+        var ends = facts.Times.Ends == Meetings[^1].Ends ? Times.Ends : facts.Times.Ends;
+        PlannedTime times = new(starts, ends, Period: null);
+        var days = PlannedDays.Meetings(facts.Times, facts.Programme);
+        return PlannedDays.Meetings(times, facts.Programme).SequenceEqual(days) ? facts with { Times = times } : facts;
+    }
+
+    /// <summary>
+    /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that is
+    /// one session, or that a course with breaks loses.
+    /// </summary>
+    private PlannedTime TimesAround(ImmutableArray<ShownSession> sessions)
+    {
+        if (sessions.IsEmpty)
+        {
+            return Times;
+        }
+
+        var days = ProgrammeDay.AllOf(Facts);
         var first = sessions[0].Starts;
         var last = sessions.Max(it => it.Ends);
-        var starts = first == Meetings[0].Starts ? Times.Starts : first;
-        var ends = last == Meetings[^1].Ends ? Times.Ends : last;
-        return Facts with { Times = new(starts, ends, Period: null), Programme = sessions };
+        var hasBreaks = PlannedDays.HasBreaks(Meetings);
+        var movesStart = first < Times.Starts || (hasBreaks && first > days[0].Ends)
+            || (days[0].IsOneSession && first != days[0].Starts);
+        var movesEnd = last > Times.Ends || (hasBreaks && last < days[^1].Starts)
+            || (days[^1].IsOneSession && last != days[^1].Ends);
+        return new(movesStart ? first : Times.Starts, movesEnd ? last : Times.Ends, Period: null);
     }
 }

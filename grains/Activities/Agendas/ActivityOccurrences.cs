@@ -26,8 +26,8 @@ internal sealed class PlacedActivity
         // An address in the place still means the house of a centre that has said no.
         var hosts = Centres.AddRange(view.Declined);
         (Place, Host, OnMap) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, hosts, houses);
-        HeldAt = (view.History?.Held ?? []).ToImmutableDictionary(
-            it => it.Starts, it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown);
+        HeldAt = (view.History?.Held ?? []).DistinctBy(it => Oslo.DayOf(it.Starts)).ToImmutableDictionary(
+            it => Oslo.DayOf(it.Starts), it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown);
         (Precision, Days) = ActivityOccurrences.DaysOf(view);
         (Starts, Ends) = (Days.Min(it => it.Starts), Days.Max(it => it.Ends));
     }
@@ -59,8 +59,8 @@ internal sealed class PlacedActivity
     /// <summary>True if its days take the place of dates of an offering.</summary>
     public bool IsStandIn => Offering is not null && Precision == TimePrecision.Exact;
 
-    /// <summary>The places of days that were held before the course changed, by their start.</summary>
-    public ImmutableDictionary<DateTimeOffset, OccurrencePlace> HeldAt { get; }
+    /// <summary>The places of days that were held before the course changed.</summary>
+    public ImmutableDictionary<DateOnly, OccurrencePlace> HeldAt { get; }
 
     /// <summary>True if people cannot tell from what staff have said where it is, or whether they can just come.</summary>
     public bool IsUnclear
@@ -138,7 +138,7 @@ internal static class ActivityOccurrences
         var ofOffering = activity.IsStandIn ? activity.Offering!.Facts.Times.On(day.Day).Exception : null;
         return view.State switch
         {
-            _ when day.Ends < activity.Ends && activity.HeldAt.TryGetValue(day.Starts, out var place) => occurrence with { Place = place },
+            _ when day.Ends < activity.Ends && activity.HeldAt.TryGetValue(day.Day, out var place) => occurrence with { Place = place },
             ActivityState.Cancelled => occurrence.Cancelled(OccurrenceCause.CalledOff, view.Reason),
             ActivityState.Postponed => occurrence.Cancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,

@@ -10,6 +10,9 @@ namespace NetworkBackend.Attention;
 /// </summary>
 internal sealed record ChangeHeadline(string Subject, string Lead)
 {
+    /// <summary>More new times than these are left to the list below the link.</summary>
+    private const int MostNamed = 2;
+
     /// <summary>Null if the e-mail is about the only remaining day being off, or if no day has changed.</summary>
     public static ChangeHeadline? Of(MailedSchedule schedule, Phrases say)
     {
@@ -50,21 +53,11 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
         if (standing.Length == 0 && !TouchesAllDays(aspects))
         {
             var dropped = $"{say["Utgår", "Går ut", "No longer on"]}: {days}";
-            return new(dropped, $"{dropped}. {see}");
+            return new(dropped, string.Join(". ", [dropped, .. NextMeeting(schedule, say), see]));
         }
 
         var subject = $"{say["Endret", "Endra", "Changed"]}: {days} ({ScheduleAspectWords.Of(aspects, say.Language)})";
         List<string> sentences = [subject];
-        if (moved is [{ Precision: TimePrecision.Exact } day])
-        {
-            sentences.Add($"{say["Ny tid", "New time"]}: {MailDates.Time(day.Starts, say)}");
-        }
-        else if (moved is [{ Precision: TimePrecision.Exact } first, ..])
-        {
-            // It can come before every date that the subject names.
-            sentences.Add($"{say["Første nye tid", "First new time"]}: {MailDates.Time(first.Starts, say)}");
-        }
-
         if (standing.Any(it => it.State == OccurrenceState.RingFirst))
         {
             sentences.Add(say["Ring først", "Ring first"]);
@@ -74,13 +67,57 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
             sentences.Add(say["Det blir noe av", "Det blir noko av", "It takes place"]);
         }
 
-        // A weekly course that begins a week later has only moved its first day to the end.
-        if (moved.Length > 0 && !TouchesAllDays(aspects) && schedule.Remaining.Except(standing).Any())
+        if (schedule.Days.Length > 1)
         {
-            sentences.Add(say["Andre dager er som før", "Andre dagar er som før", "Other days are unchanged"]);
+            sentences.AddRange(NextMeeting(schedule, say));
+            sentences.AddRange(OtherDays(schedule, moved, say));
+        }
+        else if (moved is [{ Precision: TimePrecision.Exact } day])
+        {
+            sentences.Add($"{say["Ny tid", "New time"]}: {MailDates.Span(day.Starts, day.Ends, say)}");
         }
 
         return new(subject, string.Join(". ", sentences.Append(see)));
+    }
+
+    private static IEnumerable<string> NextMeeting(MailedSchedule schedule, Phrases say)
+    {
+        var next = schedule.Next;
+        if (next.Starts > schedule.Now && next.Precision == TimePrecision.Exact)
+        {
+            var doubt = next.State == OccurrenceState.RingFirst ? say[" (ring først)", " (ring first)"] : "";
+            var label = say["Neste gang", "Neste gong", "Next session"];
+            yield return $"{label}: {MailDates.Span(next.Starts, next.Ends, say)}{doubt}";
+        }
+    }
+
+    /// <summary>
+    /// A weekly course that begins a week later has lost its first date and got a last one. So no date is called the new
+    /// time of another.
+    /// </summary>
+    private static IEnumerable<string> OtherDays(MailedSchedule schedule, Occurrence[] moved, Phrases say)
+    {
+        var gone = schedule.Untold.Days.Dates.Except(schedule.Days.Select(it => it.Day)).ToArray();
+        var others = moved.Where(it => it.Id != schedule.Next.Id || it.Starts <= schedule.Now).ToArray();
+        if (gone.Length > MostNamed || others.Length > MostNamed)
+        {
+            yield return say["Flere dager er endret", "Fleire dagar er endra", "Several days have changed"];
+            yield break;
+        }
+
+        if (gone.Length > 0)
+        {
+            var dates = string.Join(", ", gone.Select(it => MailDates.Day(it, say)));
+            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {dates}";
+        }
+
+        foreach (var day in others)
+        {
+            var label = day.Id == schedule.Days[^1].Id
+                ? say["Siste gang er nå", "Siste gong er no", "The last session is now"]
+                : say["Nytt i planen:", "New in the plan:"];
+            yield return $"{label} {MailDates.Span(day.Starts, day.Ends, say)}";
+        }
     }
 
     private static string Days(MailedSchedule schedule, Phrases say)

@@ -14,4 +14,14 @@ internal static class MailDates
 
     public static string Time(DateTimeOffset at, Phrases say) =>
         $"{Day(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";
+
+    public static string Span(DateTimeOffset starts, DateTimeOffset ends, Phrases say)
+    {
+        if (Oslo.DayOf(starts) != Oslo.DayOf(ends))
+        {
+            return $"{Time(starts, say)} – {Time(ends, say)}";
+        }
+
+        return $"{Time(starts, say)}–{Oslo.TimeOf(ends).ToString(say["H.mm", "HH:mm"], CultureInfo.InvariantCulture)}";
+    }
 }

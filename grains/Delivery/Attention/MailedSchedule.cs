@@ -34,7 +34,7 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
         yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.Time(Next.Ends, say)}";
         foreach (var day in Days.Where(it => it.Starts > Next.Starts))
         {
-            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.Time(day.Starts, say)}";
+            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.Span(day.Starts, day.Ends, say)}";
         }
 
         foreach (var date in (Activity.History?.Dropped ?? []).Where(it => it.Ends > Now))

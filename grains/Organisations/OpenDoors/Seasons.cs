@@ -1,4 +1,4 @@
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Calendars;
 using NetworkBackend.Weekly;
 
 namespace NetworkBackend.OpenDoors;

@@ -145,12 +145,12 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
         await staff.Press("Utsett");
         await staff.Press("Gjør endringen");
         Assert.Equal("postponed", await Stored("state"));
-        await staff.Press("Lagre", ("fra", "2099-03-24T10:00"));
+        await staff.Press("Lagre", ("dag-2099-01-19", "2099-03-24"));
         await staff.Press("Gjør endringen");
-        Shows(("til", "2099-03-31T12:00"));
+        Shows(("slutt-2099-03-31", "20:00"));
 
         var longer = $"{Typist.ValueOf(staff, "program")}\n7. april\n10.00–12.00 Fest";
-        await staff.Press("Lagre", ("til", "2099-04-07T12:00"), ("program", longer));
+        await staff.Press("Lagre", ("program", longer));
 
         var course = await gateway.Public.Get($"/v1/activities/{Id}");
         Assert.Equal(("open", 3), (course.Text("state"), course.Json.GetProperty("days").GetArrayLength()));

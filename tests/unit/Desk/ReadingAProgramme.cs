@@ -37,6 +37,31 @@ public class ReadingAProgramme
     public void moves_dates_along_with_the_activity() =>
         Assert.Equal(["5.5. 09.00-11.00 Gruppearbeid"], Read("28. april\n09.00–11.00 Gruppearbeid", TimeSpan.FromDays(7)));
 
+    [Fact]
+    public void a_january_date_after_a_december_course_is_in_the_next_year()
+    {
+        var (sessions, _) = ProgrammeText.Read("5. januar 18–20 Fest", new(2026, 12, 1), new(2026, 12, 15), default);
+
+        Assert.Equal(2027, sessions[0].Starts.Year);
+    }
+
+    [Theory]
+    [InlineData("10–11 Velkommen\n11–12 Om bolg\n11–12 Arbeid", "ABC")]
+    [InlineData("10–11 Velkomen\n11–12 Om arbeid\n11–12 Om bolig", "ACB")]
+    [InlineData("10.15–10.45 Åpning\n13–14 Om bolg\n11–12 Arbeid", "ABC")]
+    [InlineData("10–11 Arbeid\n11–12 Velkomen\n11–12 Om bolg", "CAB")]
+    [InlineData("10–11 Kaffe\n10–11 Velkommen\n11–12 Arbeid", "-AC")]
+    [InlineData("10–11 Velkomen\n14–15 Tur", "A-")]
+    public void a_corrected_line_keeps_its_own_room(string text, string rooms)
+    {
+        var lines = ProgrammeText.Read("10–11 Velkomen\n11–12 Om bolg\n11–12 Arbeid", starts, ends, default).Sessions;
+        var stored = ProgrammeLines.Inherit(lines, []).Zip("ABC", (it, room) => it with { Room = $"{room}" });
+
+        var saved = ProgrammeLines.Inherit(ProgrammeText.Read(text, starts, ends, default).Sessions, [.. stored]);
+
+        Assert.Equal(rooms, string.Concat(saved.Select(it => it.Room ?? "-")));
+    }
+
     [Theory]
     [InlineData("Først kaffe"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
     public void names_the_line_that_it_does_not_understand(string line) =>

@@ -87,7 +87,7 @@ internal sealed class ActivityEditPages(
         var typed = await UnsavedForms.WithText(request, $"{request.At.Home}/aktiviteter/{id}#aktivitet-{id}");
         var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
         var picture = await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation);
-        var form = ActivityForm.Of(typed, activity, networks, days).AddEach(picture);
+        var form = ActivityForm.Of(typed, activity, networks).AddEach(picture);
         var isCourse = request.Query.ContainsKey("ganger") || CourseDates.Numbers.Any(it => typed.Has($"dato-{it}"));
         return new(activity, form, [.. StartingAgain.Elsewhere(request)], isCourse)
         {

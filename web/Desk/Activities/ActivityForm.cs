@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Agendas;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
@@ -31,10 +29,7 @@ internal static class ActivityForm
     /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
     /// <param name="networks">The networks that the form offers.</param>
-    /// <param name="days">The days of a public activity.</param>
-    public static Form<ActivityProfile> Of(
-        DeskRequest request, ActivityView? activity, NetworkChoice? networks = null,
-        params ImmutableArray<Occurrence> days)
+    public static Form<ActivityProfile> Of(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
     {
         var words = request.At.Words;
         var profile = activity?.Profile ?? Blank(request.At);
@@ -52,7 +47,7 @@ internal static class ActivityForm
             .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOffering)
             .Add(SourceTexts.FieldOf(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
             .Folded(Form.Unplaced)
-            .Add(new ScheduleFields(request, activity, days).Times)
+            .AddEach(new ScheduleFields(request, activity).Fields)
             .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
             .Add(networks?.OneOf(request.At, profile.Network),
                 (it, typed) => it with { Network = NetworkChoice.ChosenIn(typed) });

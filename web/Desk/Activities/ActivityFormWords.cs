@@ -13,11 +13,31 @@ internal static class ActivityFormWords
             "Når er første gang?",
             "Når er første gongen?",
             "When is the first session?"];
-        public string NextDayBegins => words[
-            "Neste dag begynner. Dagene etter flytter med",
-            "Neste dag byrjar. Dagane etter flyttar med",
-            "The next day starts. Later days move with it"];
-        public string LastDayEnds => words["Siste dag slutter", "Siste dag sluttar", "The last day ends"];
+        public string LaterDaysFollow => words[
+            "Når jeg endrer en dag, skal dagene etter endres på samme måte",
+            "Når eg endrar ein dag, skal dagane etter endrast på same måten",
+            "When I change a day, change the later days in the same way"];
+        public string DateOfDay => words["Dato", "Dato", "Date"];
+        public string DaysThatAreOver => words["Dager som har vært", "Dagar som har vore", "Past days"];
+        public string HoursOfAddedDay => words[
+            "Uten klokkeslett blir det som siste gang",
+            "Utan klokkeslett blir det som siste gongen",
+            "Leave the hours empty to use those of the last session"];
+        public string UnnumberedDay => words["Samling", "Samling", "Session"];
+        public string HowToRemoveDay => words[
+            "Tøm datoen for å ta bort en dag.",
+            "Tøm datoen for å ta bort ein dag.",
+            "Clear the date to remove a day."];
+        public string HowToCancelDay => words[
+            $"Skal dagen utgå, så la den stå og trykk «{words.CallItOff}».",
+            $"Skal dagen gå ut, så la han stå og trykk «{words.CallItOff}».",
+            $"To cancel the day, leave it as it was and press ‘{words.CallItOff}’."];
+        public string MeetsOnHolidays(string days) => words[
+            $"Dere møtes når mange har fri eller holder stengt: {days}.",
+            $"De møtest når mange har fri eller held stengt: {days}.",
+            $"You will meet on a holiday: {days}."];
+        public string SkipHolidays =>
+            words["Nei, hopp over fridagene", "Nei, hopp over fridagane", "No, skip the holidays"];
         public string EmptyEndFollows => words[
             "Tom slutt betyr to timer",
             "Tom slutt tyder to timar",
@@ -31,10 +51,6 @@ internal static class ActivityFormWords
             "Eller vel datoane sjølv: 2. gong",
             "Or choose the dates yourself: session 2"];
         public string OneMoreDate => words["Én dato til", "Éin dato til", "One more date"];
-        public string MoveOneDay => words[
-            "Eller flytt bare én dag",
-            "Eller flytt berre éin dag",
-            "Or move only one day"];
         public string AtAnotherCentre => words["Hos et annet senter", "Hos eit anna senter", "At another centre"];
         public string InACentresHouse => words["Hos et senter", "Hos eit senter", "At a centre"];
         public string WhoseHouse => words["Hvilket senter?", "Kva senter?", "Which centre?"];
@@ -69,14 +85,14 @@ internal static class ActivityFormWords
             "Skriv når den begynner og slutter.",
             "Skriv når han byrjar og sluttar.",
             "Enter when it starts and ends."];
-        public string SayWhereDayMoves => words[
-            "Skriv når dagen skal flyttes til.",
-            "Skriv når dagen skal flyttast til.",
-            "Enter the new time of that day."];
-        public string OneMoveAtATime => words[
-            "Endre én ting om gangen: starten på kurset, en enkelt dag eller programmet.",
-            "Endre éin ting om gongen: starten på kurset, ein enkelt dag eller programmet.",
-            "Change one thing at a time: the start of the course, a single day or the programme."];
+        public string SayDateAndHours => words[
+            "Skriv dato og klokkeslett.",
+            "Skriv dato og klokkeslett.",
+            "Enter the date and the hours."];
+        public string DaysChangedMeanwhile => words[
+            "Ingenting er lagret, for lista over dager er endret. Se over den, og skriv den nye tiden igjen.",
+            "Ingenting er lagra, for lista over dagar er endra. Sjå over ho, og skriv den nye tida igjen.",
+            "Nothing is saved, because the list of days has changed. Check it, and enter the new time again."];
         public string SayWhere => words["Velg hvor det er.", "Vel kvar det er.", "Choose where it is."];
         public string SayTown => words[
             "Hvilken by eller kommune er det i? Skriv den sist, slik: Biblioteket, Hamar.",

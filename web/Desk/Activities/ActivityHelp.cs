@@ -26,6 +26,15 @@ internal static class ActivityHelp
                     $"Ingen dato ennå? Velg **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"Ingen dato enno? Vel **{words.SaveActivity}**, og så **{words.FindADate}**.",
                     $"No date yet? Choose **{words.SaveActivity}**, and then **{words.FindADate}**."]),
+            new(words["Endre dagene i et kurs", "Endre dagane i eit kurs", "Change the days of a course"],
+                words[
+                    $"Hver dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legger til en dag.",
+                    $"Kvar dag står under **{words.ChangeShape}**. **{words.OneMoreDate}** legg til ein dag.",
+                    $"Each day is under **{words.ChangeShape}**. **{words.OneMoreDate}** adds a day."],
+                words[
+                    "Gjelder det resten av kurset? Endre neste dag, og kryss av over lista.",
+                    "Gjeld det resten av kurset? Endre neste dag, og kryss av over lista.",
+                    "Is it for the rest of the course? Change the next day, and tick the box above the list."]),
             new(words["Flytte eller avlyse", "Flytte eller avlyse", "Move or cancel"],
                 words[
                     $"Åpne **{words.ChangeShape}**. Gjelder det påmeldte, ser du hvem, før noe skjer.",

@@ -100,9 +100,9 @@ internal sealed class ActivityMessages : IDeskMessages
             "Days that were held have to stay. Change only the days that remain."),
         new(
             "shape.days",
-            "Flytt enten alt eller enkelte dager. Hver dag må ha sin egen dato, og minst én må bli igjen.",
-            "Flytt anten alt eller enkelte dagar. Kvar dag må ha sin eigen dato, og minst éin må bli att.",
-            "Move either everything or single days. Each day needs its own date, and at least one must stay."),
+            "Hver dag må ha sin egen dato, og minst én må bli igjen.",
+            "Kvar dag må ha sin eigen dato, og minst éin må bli att.",
+            "Each day needs its own date, and at least one must stay."),
         new(
             "shape.attended",
             "De som har vært med, beholder plassen. Skriv flere plasser, eller meld av noen først.",
@@ -171,7 +171,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Skriv hvor mange plasser det er i lokalet.",
             "Skriv kor mange plassar det er i lokalet.",
             "Enter how many seats the room has."),
-        new("shape.needs_date", "Skriv når den begynner.", "Skriv når han byrjar.", "Enter when it starts."),
+        new(
+            "shape.needs_date",
+            "Tiden har allerede vært. Skriv en tid som kommer, og se på årstallet.",
+            "Tida har alt vore. Skriv ei tid som kjem, og sjå på årstalet.",
+            "That time has passed. Enter one that is to come, and check the year."),
         new(
             "evaluation.code",
             "Koden stemmer ikke. Skriv den som den står på lappen.",

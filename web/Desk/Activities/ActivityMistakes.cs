@@ -7,12 +7,20 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
+/// <summary>The model of the question whether something unusual is meant.</summary>
+/// <param name="Text">What is unusual.</param>
+/// <param name="CanSkipHolidays">True if leaving out the holidays is an answer.</param>
+public sealed record UnusualInput(string Text, bool CanSkipHolidays);
+
 /// <summary>
 /// What is missing or contradictory in the form of an activity. A draft may be incomplete,
 /// and a public activity is asked only about what the form changes.
 /// </summary>
 internal sealed class ActivityMistakes(TypedActivity typed)
 {
+    /// <summary>True if a new course can leave out the holidays that it is asked about.</summary>
+    public bool CanSkipHolidays => typed.Stored is null && Holidays.Length > 0;
+
     private DeskRequest Request => typed.Request;
 
     private DeskWords Words => Request.At.Words;
@@ -22,6 +30,18 @@ internal sealed class ActivityMistakes(TypedActivity typed)
     private bool DropsSignUpInUse => Changes("adgang")
         && typed.Stored is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
         && typed.Stored.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
+
+    /// <summary>Only among dates that nobody has typed: a party on 17 May is meant.</summary>
+    private string[] Holidays
+    {
+        get
+        {
+            var computed = typed.Stored is null
+                ? CourseDates.Weekly(Request)
+                : typed.Schedule.Course?.ComputedDates(Publishes) ?? [];
+            return [.. computed.Where(CourseDates.IsHoliday).Select(it => CourseDates.NameOf(it, Request.At.Site))];
+        }
+    }
 
     public async Task<PlaceDoubt> CheckPlace(CancellationToken cancellation)
     {
@@ -47,6 +67,7 @@ internal sealed class ActivityMistakes(TypedActivity typed)
         string?[] all =
         [
             Publishes && typed.IsPast ? Words.TimeIsOver : null,
+            Holidays.Length > 0 ? Words.MeetsOnHolidays(Words.InARow([.. Holidays])) : null,
             place == PlaceDoubt.UnknownTown ? Words.TownIsUnknown(typed.Profile.Place!) : null,
             DropsSignUpInUse ? Words.SignUpStaysOpen : null,
         ];
@@ -58,12 +79,10 @@ internal sealed class ActivityMistakes(TypedActivity typed)
     private string? OfTime() => typed.Schedule switch
     {
         { IsChanged: true } when Request.Has("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
+        _ when typed.Stored is { } stored && CourseFields.HasOutdatedInput(Request, stored) => Words.DaysChangedMeanwhile,
+        { Course: { } course } => course.Mistake,
         { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
         { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" => Words.SayWhen,
-        _ when Request.Line("dag").Length > 0 && Request.Time("dag-til") is null => Words.SayWhereDayMoves,
-        { IsCourse: true, HasOtherStart: true, HasOtherProgramme: true } => Words.OneMoveAtATime,
-        { DayMoves.IsEmpty: false } and ({ HasOtherStart: true } or { HasOtherProgramme: true }) =>
-            Words.OneMoveAtATime,
         _ => null,
     };
 

@@ -27,7 +27,8 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         var unusual = mistakes.ToConfirm(place);
         if (unusual.Length > 0 && !request.Has(IsMeant) && request.At.Conflicts.IsEmpty)
         {
-            return await renderer.Desk<IsItMeantPage>(ChangeQuestion.ContextOf(request), unusual);
+            UnusualInput question = new(unusual, mistakes.CanSkipHolidays);
+            return await renderer.Desk<IsItMeantPage>(ChangeQuestion.ContextOf(request), question);
         }
 
         if (model.Activity is not { } activity)

@@ -1,8 +1,10 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Calendars;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
@@ -11,36 +13,82 @@ internal static class CourseDates
 {
     public const int MostWeeks = 52;
 
+    /// <summary>The answer that leaves out holidays, and adds as many weeks at the end.</summary>
+    public const string SkipHolidays = "hopp-over";
+
     /// <summary>The numbers of the times that the form has a date for. Further ones can be written into the programme.</summary>
     public static IEnumerable<int> Numbers => Enumerable.Range(2, 11);
 
     /// <summary>Returns the activity with its programme on each date: on the given ones, and then weekly up to the given number.</summary>
     public static Outcome<NewActivity> Repeat(NewActivity once, DeskRequest request)
     {
-        var dates = Numbers.Select(it => request.Line($"dato-{it}")).Where(it => it.Length > 0).Select(HoursForm.Day).Distinct().ToArray();
-        var times = request.Line("ganger").Length == 0 ? 1 : request.Number("ganger");
-        if (times == 1 && dates.Length == 0)
+        if (TimesIn(request) == 1 && FurtherDates(request).Length == 0)
         {
             return once;
         }
 
-        if (once.Time is not { Starts.Local: { Year: < 9990 } starts, Ends.Local: { } ends } || (ends - starts).TotalDays is <= 0 or >= 1
-            || times is not (>= 1 and <= MostWeeks) || !dates.All(it => it?.ToDateTime(default) > starts && it.Value.Year <= starts.Year + 1))
+        if (once.Time is not { Starts.Local: { } starts, Ends.Local: { } ends }
+            || (ends - starts).TotalDays is <= 0 or >= 1 || Typed(request) is not { } typed)
         {
             return DeskWords.Unreadable(request.At.Words.WrongCourseDates);
         }
 
-        List<TimeSpan> offsets = [TimeSpan.Zero, .. dates.Select(it => it!.Value.ToDateTime(default) - starts.Date).Order()];
-        while (offsets.Count < times)
-        {
-            offsets.Add(offsets[^1] + TimeSpan.FromDays(7));
-        }
-
+        // Only sessions say when the days in between begin and end.
+        var fillsDay = once.Programme.Any(it => it.Starts.Local == starts)
+            && once.Programme.Any(it => it.Ends.Local == ends);
+        var offsets = typed.Concat(Weekly(request)).Select(it => it.ToDateTime(default) - starts.Date).ToArray();
         var sessions =
             from offset in offsets.Index()
             let whole = new ProgrammeSession(new(null, starts), new(null, ends), request.At.Words.TimeNumber(offset.Index + 1), null, null, [])
-            from session in once.Programme.DefaultIfEmpty(whole)
+            from session in fillsDay ? once.Programme : once.Programme.Insert(0, whole)
             select session with { Starts = new(null, session.Starts.Local + offset.Item), Ends = new(null, session.Ends.Local + offset.Item) };
         return once with { Time = once.Time with { Ends = new(null, ends + offsets[^1]) }, Programme = [.. sessions] };
+    }
+
+    /// <summary>The dates that follow the typed ones, a week apart.</summary>
+    public static IEnumerable<DateOnly> Weekly(DeskRequest request)
+    {
+        if (Typed(request) is not { } typed)
+        {
+            return [];
+        }
+
+        var skipsHolidays = request.Text(ActivityWriter.IsMeant) == SkipHolidays;
+        var weeks = Enumerable.Range(1, 2 * MostWeeks).Select(it => typed[^1].AddDays(7 * it));
+        return weeks.Where(it => !skipsHolidays || !IsHoliday(it)).Take(TimesIn(request)!.Value - typed.Length);
+    }
+
+    /// <summary>True for public holidays, and for the eves on which many close.</summary>
+    public static bool IsHoliday(DateOnly day) => HolidayOn(day) is not null;
+
+    /// <summary>E.g. "torsdag 6. mai (Kristi himmelfartsdag)".</summary>
+    public static string NameOf(DateOnly day, SiteContext at)
+    {
+        var date = $"{at.Words.Of(day.DayOfWeek)} {NorwegianDates.Days(day, day, at.Words, at.Today)}";
+        return HolidayOn(day) is { } name ? $"{date} ({at.Words[name.Bokmal, name.Nynorsk, name.English]})" : date;
+    }
+
+    private static NamedDay? HolidayOn(DateOnly day) => PublicHolidays.On(day) ?? PublicHolidays.EveOn(day);
+
+    private static int? TimesIn(DeskRequest request) =>
+        request.Line("ganger").Length == 0 ? 1 : request.Number("ganger");
+
+    private static DateOnly?[] FurtherDates(DeskRequest request) =>
+        [.. Numbers.Select(it => request.Line($"dato-{it}")).Where(it => it.Length > 0).Select(HoursForm.Day).Distinct()];
+
+    /// <summary>
+    /// The first date and the further ones, in order; null if these or the number of times are impossible.
+    /// </summary>
+    private static DateOnly[]? Typed(DeskRequest request)
+    {
+        if (request.Time("fra")?.Local is not { Year: < 9990 } starts || TimesIn(request) is not (>= 1 and <= MostWeeks))
+        {
+            return null;
+        }
+
+        var first = DateOnly.FromDateTime(starts);
+        var dates = FurtherDates(request);
+        var arePossible = dates.All(it => it > first && it.Value.Year <= first.Year + 1);
+        return arePossible ? [first, .. dates.OfType<DateOnly>().Order()] : null;
     }
 }

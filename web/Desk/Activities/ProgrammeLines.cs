@@ -33,7 +33,9 @@ internal static class ProgrammeLines
     public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, TimeSpan later) =>
         [.. programme.Select(it => Kept(it, later))];
 
-    /// <summary>Parses the programme. Sessions of unchanged lines keep their speakers, and move with the activity.</summary>
+    /// <summary>
+    /// Parses the programme. Sessions keep the room, track and speakers that their lines do not show.
+    /// </summary>
     /// <param name="text">The text.</param>
     /// <param name="before">The stored activity; null for a new one.</param>
     /// <param name="starts">The start of the activity.</param>
@@ -43,14 +45,53 @@ internal static class ProgrammeLines
     {
         var days = before?.Starts is { } was ? starts.Date - NorwegianDates.Local(was).Date : TimeSpan.Zero;
         var (lines, wrong) = ProgrammeText.Read(text, starts, ends, days);
-        var known = (before?.Programme ?? []).ToLookup(it => LineOf(it, SiteWords.Bokmal));
-        return ([.. lines.Select(it => Same(it) is { } same ? Kept(same, days) : New(it))], wrong);
-
-        ShownSession? Same(ProgrammeText.Session it) =>
-            known[LineOf(it.Starts, it.Ends, it.Title, SiteWords.Bokmal)].FirstOrDefault(one => NorwegianDates.Local(one.Starts) + days == it.Starts);
+        return (Inherit(lines, Moved(before?.Programme ?? [], days)), wrong);
     }
 
-    private static ProgrammeSession New(ProgrammeText.Session it) => new(new(null, it.Starts), new(null, it.Ends), it.Title, null, null, []);
+    /// <summary>Pairs lines with stored sessions that have their title or overlap them, the most alike first.</summary>
+    public static ImmutableArray<ProgrammeSession> Inherit(
+        ImmutableArray<ProgrammeText.Session> lines, ImmutableArray<ProgrammeSession> stored)
+    {
+        var hasDetails = stored.Any(it => it is not { Track: null, Room: null, Speakers.IsEmpty: true });
+        var pairs =
+            from session in (hasDetails ? stored : []).Index()
+            let was = new ProgrammeText.Session(
+                session.Item.Starts.Local!.Value, session.Item.Ends.Local!.Value, session.Item.Title)
+            from line in lines.Index()
+            let rank = RankOf(line.Item, was)
+            where rank is not null
+            orderby rank, SharedLetters(line.Item.Title, was.Title) descending, (line.Item.Starts - was.Starts).Duration()
+            select (Line: line.Index, Session: session.Index);
+        Dictionary<int, ProgrammeSession> inherited = [];
+        HashSet<int> taken = [];
+        foreach (var (line, session) in pairs)
+        {
+            if (!inherited.ContainsKey(line) && taken.Add(session))
+            {
+                inherited[line] = stored[session];
+            }
+        }
+
+        return [.. lines.Select((line, number) => SessionOf(line, inherited.GetValueOrDefault(number)))];
+    }
+
+    /// <summary>The lower, the surer it is that a line means this session; null if it does not.</summary>
+    private static int? RankOf(ProgrammeText.Session line, ProgrammeText.Session was) => (line.Title == was.Title) switch
+    {
+        true when line == was => 0,
+        true when line.Starts.Date == was.Starts.Date => 1,
+        _ when line.Starts == was.Starts && line.Ends == was.Ends => 2,
+        true => 3,
+        _ when line.Starts == was.Starts || (line.Starts < was.Ends && was.Starts < line.Ends) => 4,
+        _ => null,
+    };
+
+    /// <summary>The length of the common beginning and end, which a correction leaves.</summary>
+    private static int SharedLetters(string one, string other) => one.AsSpan().CommonPrefixLength(other)
+        + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
+
+    private static ProgrammeSession SessionOf(ProgrammeText.Session line, ProgrammeSession? was) =>
+        new(new(null, line.Starts), new(null, line.Ends), line.Title, was?.Track, was?.Room, was?.Speakers ?? []);
 
     private static ProgrammeSession Kept(ShownSession it, TimeSpan later) =>
         new(new(null, NorwegianDates.Local(it.Starts) + later), new(null, NorwegianDates.Local(it.Ends) + later), it.Title, it.Track, it.Room, it.Speakers);

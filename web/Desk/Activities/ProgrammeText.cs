@@ -80,7 +80,7 @@ internal static partial class ProgrammeText
                    select new DateTime(year, month, day),
             ];
             return possible.SelectMany(it => new[] { it, it + moved }).Select(it => (DateTime?)it).FirstOrDefault(it => it >= starts.Date && it <= ends.Date)
-                ?? possible.Select(it => (DateTime?)it).FirstOrDefault();
+                ?? possible.OrderBy(it => (it - current).Duration()).Select(it => (DateTime?)it).FirstOrDefault();
         }
 
         var weekday = Array.FindIndex(weekdays, names => names.Any(it => date.Groups["weekday"].Value.StartsWith(it, StringComparison.OrdinalIgnoreCase)));

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Activities;
-using NetworkBackend.Agendas;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.OpenDoors;
@@ -12,8 +11,7 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>Shows and reads when an activity is.</summary>
 /// <param name="request">The request.</param>
 /// <param name="activity">The stored activity; null for a new one.</param>
-/// <param name="days">Its days, if it is public.</param>
-internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity, ImmutableArray<Occurrence> days)
+internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity)
 {
     /// <summary>The box that stands in for the script which moves the end with the start.</summary>
     public const string EndFollows = "slutt-folger";
@@ -23,17 +21,23 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
 
     private const int LongestProgramme = 40_000;
 
-    public bool IsCourse => days.Length > 1;
+    /// <summary>The list of days that a stored course has instead of a start and an end.</summary>
+    public CourseFields? Course { get; } = activity is { CourseDays.IsEmpty: false } ? new(request, activity) : null;
+
+    public bool IsCourse => Course is not null;
 
     /// <summary>True if people know its times, so that changing them moves it.</summary>
     public bool IsAnnounced => activity is { State: not ActivityState.Proposed, Starts: not null };
 
-    public Field Times => Field.Group(
-        "",
-        Field.DateTime(IsCourse ? request.At.Words.NextDayBegins : request.At.Words.Begins, "fra", ShownStart),
-        Field.DateTime(IsCourse ? request.At.Words.LastDayEnds : request.At.Words.Ends, "til", ShownEnd));
+    public IEnumerable<Field> Fields => Course?.Fields ??
+    [
+        Field.Group(
+            "",
+            Field.DateTime(request.At.Words.Begins, "fra", ShownStart),
+            Field.DateTime(request.At.Words.Ends, "til", ShownEnd)),
+    ];
 
-    public DateTime? Start => request.Time("fra")?.Local;
+    public DateTime? Start => IsCourse ? Course!.Start : request.Time("fra")?.Local;
 
     public DateTime? End
     {
@@ -45,11 +49,11 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         }
     }
 
-    public bool HasOtherStart => Start != Local(ShownStart);
+    public bool HasOtherStart => !IsCourse && Start != Local(ShownStart);
 
-    public bool HasOtherEnd => End != Local(ShownEnd);
+    public bool HasOtherEnd => !IsCourse && End != Local(ShownEnd);
 
-    public bool IsChanged => HasOtherStart || HasOtherEnd;
+    public bool IsChanged => HasOtherStart || HasOtherEnd || Course?.Moves.Any() == true || Course?.Added is not null;
 
     public bool HasOtherProgramme => ProgrammeText != StoredProgramme;
 
@@ -73,14 +77,10 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     {
         get
         {
-            List<DayMove> moves = [];
-            if (HoursForm.Day(request.Line("dag")) is { } moved && request.Time("dag-til") is { } starts)
-            {
-                moves.Add(new(moved, starts));
-            }
-
+            List<DayMove> moves = [.. Course?.Moves ?? []];
             if (HoursForm.Day(request.Line(Cancelled)) is { } dropped)
             {
+                moves.RemoveAll(it => it.Day == dropped);
                 moves.Add(new(dropped, Starts: null));
             }
 
@@ -94,23 +94,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
 
     private string StoredProgramme => activity is null ? "" : ProgrammeLines.Of(activity, request.At.Words).Trim();
 
-    /// <summary>Of a course under way, that of its next day. Nothing after a restore has lost a change.</summary>
-    private DateTimeOffset? ShownStart
-    {
-        get
-        {
-            if (activity is null || IsLost)
-            {
-                return null;
-            }
-
-            var isHalted = activity.State is ActivityState.Postponed or ActivityState.Cancelled;
-            var held = (activity.History?.Held ?? []).Select(it => it.Starts);
-            var next = days.FirstOrDefault(
-                it => isHalted ? !held.Contains(it.Starts) : it.Starts > request.At.Site.Now);
-            return next is null || next.Day == days[0].Day ? activity.Starts : next.Starts;
-        }
-    }
+    /// <summary>Nothing after a restore has lost a change.</summary>
+    private DateTimeOffset? ShownStart => IsLost ? null : activity?.Starts;
 
     private DateTimeOffset? ShownEnd => IsLost ? null : activity?.Ends;
 
@@ -126,6 +111,11 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     /// <summary>Adds the new times. An end that only follows the start is left to the grain.</summary>
     public ShapeChange AddTo(ShapeChange shape)
     {
+        if (Course is not null)
+        {
+            return shape with { Days = DayMoves, AddedDay = Course.Added };
+        }
+
         var hasOwnEnd = End is not null && (IsLost || End != FollowingEnd);
         return shape with
         {
@@ -140,7 +130,7 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     {
         // Doors that open earlier do not move the sessions.
         var isSameDay = Start?.Date == Local(ShownStart)?.Date;
-        var keepsHours = !IsAnnounced || (isSameDay && !HasOtherEnd && !IsCourse);
+        var keepsHours = !IsAnnounced || (isSameDay && !HasOtherEnd);
         if (!HasOtherProgramme && !(HasOtherStart && keepsHours))
         {
             return (null, null);

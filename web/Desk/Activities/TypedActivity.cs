@@ -24,7 +24,7 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
 
     public ActivityView? Stored => model.Activity;
 
-    public ScheduleFields Schedule => new(Request, Stored, model.Days);
+    public ScheduleFields Schedule => field ??= new(Request, Stored);
 
     public ActivityProfile Profile => field ??= ReadProfile();
 
@@ -153,7 +153,7 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
         }
 
         change = change with { Pools = ActivitySeats.ChangedPlan(Request, stored, Format) };
-        if (Schedule.IsAnnounced)
+        if (Schedule.IsAnnounced || Schedule.IsCourse)
         {
             return (change, Schedule.AddTo(shape));
         }

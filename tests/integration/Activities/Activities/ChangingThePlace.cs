@@ -52,7 +52,7 @@ public class ChangingThePlace(RunningGateway gateway)
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
 
         await organiser.Open($"/desk/{centre}/aktiviteter/{id}/endre");
-        await organiser.Press("Avlys", ("sted", "Elverum"), ("dag", "2099-01-21"), ("dag-til", "2099-01-28T17:00"));
+        await organiser.Press("Avlys", ("sted", "Elverum"), ("dag-2099-01-21", "2099-01-28"));
         await organiser.Press("Gå videre", ("avlyst-dag", "2099-01-20"));
         await organiser.Press("Gjør endringen");
 

@@ -185,16 +185,49 @@ public class RunningACourse
     }
 
     [Fact]
-    public void says_that_other_days_stand_when_all_move_by_a_week() =>
-        Assert.Matches(@"Ny tid: 13\.10\.2026 .* Andre dager er som før", Headline(same.At(Starts.AddDays(14))).Lead);
+    public void a_week_later_is_mailed_with_the_next_day_first() => Assert.Equal(
+        "Endret: avtale 22.9.2026 (tid). Neste gang: 29.9.2026 kl. 9.00–16.00. Utgår: 22.9.2026. "
+            + "Siste gang er nå 13.10.2026 kl. 9.00–16.00. Se hva som gjelder nå:",
+        Headline(same.At(Starts.AddDays(14))).Lead);
 
     [Fact]
-    public void names_the_first_new_time_when_all_days_move_ahead()
+    public void each_change_is_mailed_with_the_next_day_and_the_difference()
     {
-        var lead = Headline(same.At(monday.AddHours(2))).Lead;
+        const string Next = "Neste gang: 22.9.2026 kl. 9.00–16.00.";
+        (ShapeChange Change, string Words)[] examples =
+        [
+            (same.At(monday.AddHours(2)), "Neste gang: 21.9.2026 kl. 11.00–18.00. Flere dager er endret."),
+            (same with { Days = [Move(14, 15)] }, $"{Next} Utgår: 29.9.2026. Nytt i planen: 30.9.2026 kl. 9.00–16.00."),
+            (same with { Days = [Move(7, null)] }, "Utgår: avtale 22.9.2026. Neste gang: 29.9.2026 kl. 9.00–16.00."),
+            (same with { Ends = new(Ends.AddDays(21).AddHours(1), null) }, "Siste gang er nå 6.10.2026 kl. 9.00–17.00."),
+            (same with { AddedDay = Session(28) }, $"{Next} Siste gang er nå 13.10.2026"),
+            (same with { Place = "Elverum" }, $"(sted). {Next} Se"),
+        ];
 
-        Assert.Contains("Første nye tid: 21.9.2026", lead, StringComparison.Ordinal);
-        Assert.DoesNotContain("som før", lead, StringComparison.Ordinal);
+        Assert.All(examples, it => Assert.Contains(it.Words, Headline(it.Change).Lead, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void an_attended_day_under_way_can_end_later()
+    {
+        var longer = Move(0, 0) with { Ends = new(Ends.AddHours(1), null) };
+
+        var changed = course.Reshaped(same with { Days = [longer] }, Starts.AddHours(1));
+
+        Assert.Equal(Ends.AddHours(1), changed.Schedule.Meetings[0].Ends);
+    }
+
+    [Theory, InlineData(14, "shape.days"), InlineData(3, "shape.needs_date")]
+    public void an_added_day_needs_a_free_date_to_come(int day, string code) =>
+        Assert.Equal(code, Word(course.Reshape(same with { AddedDay = Session(day) }, monday)));
+
+    [Theory, InlineData(1, false), InlineData(3, true)]
+    public void participants_choose_again_only_if_all_coming_days_move(int days, bool isAsked)
+    {
+        var moves = Enumerable.Range(1, days)
+            .Select(it => Move(7 * it, (7 * it) + 1) with { Ends = Session((7 * it) + 1).Ends });
+
+        Assert.Equal(isAsked, course.Reshaped(same with { Days = [.. moves] }, monday).Of(2).ChooseUntil is not null);
     }
 
     [Fact]

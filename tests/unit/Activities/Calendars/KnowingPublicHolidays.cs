@@ -1,5 +1,5 @@
 using System.Globalization;
-using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Calendars;
 
 namespace NetworkBackend.Tests.Calendars;
 

@@ -1,15 +1,15 @@
-namespace NetworkBackend.Shared.Calendars;
+namespace NetworkBackend.Calendars;
 
 /// <summary>The name of a day, in the languages of the interface.</summary>
-internal sealed record NamedDay(string Bokmal, string Nynorsk, string English)
+public sealed record NamedDay(string Bokmal, string Nynorsk, string English)
 {
-    public NamedDay(string norwegian, string english) : this(norwegian, norwegian, english)
+    internal NamedDay(string norwegian, string english) : this(norwegian, norwegian, english)
     {
     }
 }
 
 /// <summary>The public holidays of Norway, computed for any year, and the days on which many close although they are none.</summary>
-internal static class PublicHolidays
+public static class PublicHolidays
 {
     private static readonly NamedDay newYear = new("1. nyttårsdag", "New Year’s Day");
     private static readonly NamedDay labourDay = new("1. mai", "Labour Day");

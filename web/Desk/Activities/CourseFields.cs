@@ -1,0 +1,148 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Forms;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Activities;
+
+/// <summary>Shows and reads a stored course's list of days.</summary>
+internal sealed class CourseFields(DeskRequest request, ActivityView course)
+{
+    /// <summary>The box that repeats the change of a day on the days after it.</summary>
+    public const string LaterDaysFollow = "senere-dager";
+
+    public IEnumerable<Field> Fields =>
+        course.CourseDays.Select(it => DayFields.Of(it).Show(LabelOf(it), it, Words, hasStart: !IsAskedAgain(it)));
+
+    /// <summary>The days that get another date or other hours, or that a draft loses.</summary>
+    public IEnumerable<DayMove> Moves => Rows.Where(it => it.IsChanged).Select(it => it.ToMove());
+
+    /// <summary>One more day, by default at the hours of the last one.</summary>
+    public ProgrammeSession? Added
+    {
+        get
+        {
+            var last = Rows[^1].After ?? TypedDay.Of(course.CourseDays[^1]);
+            if (DayFields.Added.Read(request, last) is not { } day)
+            {
+                return null;
+            }
+
+            DeskWords words = new(course.Profile.Language);
+            var isNumbered = day.Date > last.Date && course.Programme.Any(it => it.Title == words.TimeNumber(Rows.Count))
+                && course.Programme.All(it => it.Title != words.TimeNumber(Rows.Count + 1));
+            var title = isNumbered ? words.TimeNumber(Rows.Count + 1) : words.UnnumberedDay;
+            return new(new(null, day.Starts), new(null, day.Ends), title, Track: null, Room: null, Speakers: []);
+        }
+    }
+
+    /// <summary>When the first day begins after the changes.</summary>
+    public DateTime? Start => Rows.Min(it => it.After?.Starts);
+
+    /// <summary>What staff have to correct; null for nothing.</summary>
+    public string? Mistake
+    {
+        get
+        {
+            if (Rows.FirstOrDefault(it => it.After is null && !IsRemoved(it.Stored)) is { } row)
+            {
+                return $"{LabelOf(row.Stored)}: {Words.SayDateAndHours} {(IsDraft ? "" : Words.HowToCancelDay)}".Trim();
+            }
+
+            if (Added is null && !DayFields.Added.IsEmpty(request))
+            {
+                return $"{Words.OneMoreDate}: {Words.SayDateAndHours}";
+            }
+
+            return null;
+        }
+    }
+
+    private DeskWords Words => request.At.Words;
+
+    private bool IsDraft => course.State == ActivityState.Proposed;
+
+    private List<Row> Rows => field ??= ReadRows();
+
+    /// <summary>
+    /// True if times were typed into inputs that the form no longer has: a colleague has changed the days, or the page
+    /// is from an earlier release. Merging alone would drop them without a word.
+    /// </summary>
+    public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
+    {
+        var bases = (request.Sent ?? request.Form)[FormMerge.Base].ToString().Split(' ');
+        var stored = activity.CourseDays.Select(it => DayFields.Of(it).Show("", it, request.At.Words)).ToArray();
+        var sent = request.Form.Keys
+            .Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
+            .Select(it => new DayFields(it[DayFields.Prefix.Length..]).Show("", day: null, request.At.Words))
+            .ExceptBy(stored.Select(it => it.Name), it => it.Name)
+            .ToList();
+        if (stored.Length > 0)
+        {
+            sent.Add(Field.Group("", Field.DateTime("", "fra"), Field.DateTime("", "til")));
+        }
+
+        var movesOneDay = HoursForm.Day(request.Line("dag")) is not null;
+        return movesOneDay || sent.Select(it => it.In(request.Form)).Any(IsUnsaved);
+
+        // A form that is sent twice finds its own change stored.
+        bool IsUnsaved(Field typed) => bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
+            && !bases.Contains($"{typed.Name}:{typed.Digest}")
+            && stored.All(it => it.Digest != typed.Digest);
+    }
+
+    /// <summary>
+    /// The new dates that nobody has typed. In a draft, copying or choosing a date may have computed them.
+    /// </summary>
+    public IEnumerable<DateOnly> ComputedDates(bool publishes)
+    {
+        var dates = Rows.Skip(1).Where(it => it.After is not null && !it.HasTypedDate).Select(it => it.After!.Date);
+        return publishes ? dates : dates.Except(course.CourseDays.Select(it => it.Day));
+    }
+
+    private List<Row> ReadRows()
+    {
+        List<Row> rows = [];
+        (TypedDay Before, TypedDay After)? example = null;
+        foreach (var day in course.CourseDays)
+        {
+            var inputs = DayFields.Of(day);
+            var before = TypedDay.Of(day);
+            var typed = inputs.Read(request, before);
+            var after = typed;
+            if (typed is not null && request.Has(LaterDaysFollow))
+            {
+                var followed = example is var (from, to) ? before.ChangedLike(from, to) : before;
+                var date = typed.Date == before.Date ? followed.Date : typed.Date;
+                after = (followed with { Date = before.Date }).ChangedLike(before, typed with { Date = date });
+                example = typed == before ? example : (before, after);
+            }
+
+            var isConfirmed = IsAskedAgain(day) && inputs.HasStart(request);
+            rows.Add(new(day, after, after != before || isConfirmed, HasTypedDate: typed?.Date != before.Date));
+        }
+
+        return rows;
+    }
+
+    /// <summary>People know the days of a public course, so these are cancelled instead.</summary>
+    private bool IsRemoved(CourseDay day) => IsDraft && !DayFields.Of(day).HasDate(request);
+
+    /// <summary>
+    /// After a restore has lost a change, the next start is empty, so that nobody confirms it unread.
+    /// </summary>
+    private bool IsAskedAgain(CourseDay day) => course.Doubts.IsScheduleLost
+        && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.At.Site.Now, course.CourseDays[^1]);
+
+    private string LabelOf(CourseDay day) => NorwegianDates.Capital(CourseDates.NameOf(day.Day, request.At.Site));
+
+    /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
+    private sealed record Row(CourseDay Stored, TypedDay? After, bool IsChanged, bool HasTypedDate)
+    {
+        public DayMove ToMove() => After is null
+            ? new(Stored.Day, Starts: null)
+            : new(Stored.Day, new(null, After.Starts)) { Ends = new(null, After.Ends) };
+    }
+}
