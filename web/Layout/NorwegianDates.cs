@@ -25,7 +25,8 @@ public static class NorwegianDates
     public static string DayAlone(DateTime local, InterfaceWords words) => Day(local, local.Year, words);
 
     /// <summary>Formats a local date with its weekday, e.g. "Torsdag 4. mars".</summary>
-    public static string DayWithName(DateTime local, SiteWords words) => Capital($"{Weekday(local, words)} {Day(local, local.Year, words)}");
+    public static string DayWithName(DateTime local, SiteWords words, DateOnly today) =>
+        Capital($"{Weekday(local, words)} {Day(local, today.Year, words)}");
 
     /// <summary>Returns the number of a month, by its Norwegian or English name in any case; 0 if it is none.</summary>
     public static int MonthOf(string name) =>

@@ -6,7 +6,7 @@ namespace NetworkBackend.Web.Offerings;
 
 /// <summary>An occurrence in words for other websites.</summary>
 /// <param name="Title">When it is, and what.</param>
-/// <param name="Text">Where it is, and how to take part; empty if nothing is known.</param>
+/// <param name="Text">Where it is, how to take part, whom it is for and its price; empty if nothing is known.</param>
 /// <param name="Address">The path of its page, where people sign up.</param>
 /// <param name="Key">Differs for each date, because readers show an item once for each key.</param>
 public sealed record AgendaItem(string Title, string Text, string Address, string Key)
@@ -18,7 +18,8 @@ public sealed record AgendaItem(string Title, string Text, string Address, strin
         var when = entry.Period is { } period ? NorwegianDates.Period(period, at.Words) : NorwegianDates.DayAndTime(occurrence.Starts, at.Words, at.Now);
         var isOn = occurrence.State == OccurrenceState.On;
         var title = string.Join(": ", new[] { isOn ? null : entry.Say, when, entry.Title }.OfType<string>());
-        var text = new[] { entry.Where, entry.Note?.TrimEnd('.'), occurrence.IsCancelled ? null : entry.Say };
+        string?[] toJoin = [entry.Say, at.Words.ForPeople(occurrence.ForWhom()), at.Words.Costs(occurrence.Price())];
+        string?[] text = [entry.Where, entry.Note?.TrimEnd('.'), .. occurrence.IsCancelled ? [] : toJoin];
         var key = occurrence.Id == occurrence.Activity?.Id.Value ? entry.Address : $"{entry.Address}#{occurrence.Id}";
         return new(NorwegianDates.Capital(title), string.Join(". ", text.OfType<string>()), entry.Address, key);
     }

@@ -4,6 +4,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Places;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -16,7 +17,11 @@ namespace NetworkBackend.Web.Offerings;
 /// <param name="Near">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="Agenda">What is on, as far as it has room on this page.</param>
 /// <param name="Doors">Where people can go instead, if nothing is on; nearest or open ones first.</param>
-public sealed record ShownWeek(PageQuery Query, AgendaSelection Days, DoorsFromPlace? Near, AgendaPage Agenda, ImmutableArray<Door> Doors);
+public sealed record ShownWeek(PageQuery Query, AgendaSelection Days, DoorsFromPlace? Near, AgendaPage Agenda, ImmutableArray<Door> Doors)
+{
+    /// <summary>The houses that are open on its days without a programme.</summary>
+    public ImmutableArray<OpenHouse> OpenHouses { get; init; } = [];
+}
 
 /// <summary>The model of an offering's page.</summary>
 /// <param name="Offering">The offering.</param>
@@ -70,7 +75,31 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var isAnythingOn = query.After is not null || agenda.Items.Any(
             it => it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow));
         var doors = isAnythingOn ? [] : DoorsOnPages.Nearest(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
-        return (await renderer.Render<WeekPage>(at, new ShownWeek(query, days, near, agenda, doors))).RightUntilChange(doors.AsSpan());
+        ShownWeek week = new(query, days, near, agenda, doors);
+        week = week with { OpenHouses = await OpenHouses(week, at.Now, cancellation) };
+        return (await renderer.Render<WeekPage>(at, week)).RightUntilChange(doors.AsSpan());
+    }
+
+    private async Task<ImmutableArray<OpenHouse>> OpenHouses(
+        ShownWeek week, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var onPage = Enumerable.Range(0, DaysOfWeek).Select(week.Days.From.AddDays)
+            .Where(it => week.Agenda.Next is null || it <= week.Agenda.Items[^1].Day);
+        ImmutableArray<DateOnly> empty =
+            [.. onPage.Except(week.Agenda.Items.Where(it => !it.IsRemote).Select(it => it.Day))];
+        if (empty.IsEmpty)
+        {
+            return [];
+        }
+
+        var centres = week.Days.Centres;
+        if (centres.IsEmpty)
+        {
+            var near = week.Near?.Doors.Where(it => it.Distance <= Whereabouts.Reach);
+            centres = [.. (near ?? await grains.DoorQueries.Now(now, cancellation)).Select(it => it.Centre)];
+        }
+
+        return await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
     }
 
     private async Task<Outcome<SitePage>> One(SiteContext at, OfferingId id, PageQuery query, CancellationToken cancellation)

@@ -70,6 +70,11 @@ internal static class OfferingWords
         public string IsFree => words["Gratis", "Gratis", "Free"];
         public string SpokenThere => words["Språk", "Språk", "Languages"];
         public string TextMessageTo => words["Send SMS", "Send SMS", "Send a text"];
+        public string NoMoreDates => words["Ingen flere datoer", "Ingen fleire datoar", "No more dates"];
+        public string AskIfItResumes => words[
+            "Spør senteret om det begynner igjen.",
+            "Spør senteret om det byrjar igjen.",
+            "Ask the centre whether it will start again."];
         public string TakesABreak => words["Tar en pause", "Tek ein pause", "Taking a break"];
         public string BreakMeans => words[
             "Ring og spør når det begynner igjen.",
@@ -93,6 +98,13 @@ internal static class OfferingWords
             _ when it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
             _ => words.Of(it.Way) ?? words.RingBefore,
         };
+
+        /// <summary>Says whom something is for, e.g. "For pårørende og unge"; null if it is for everybody.</summary>
+        public string? ForPeople(ImmutableArray<ForWhom> people) =>
+            people.IsEmpty ? null : $"For {words.InARow([.. people.Select(it => words.Of(it).ToLowerInvariant())])}";
+
+        /// <summary>Says what something costs, without a full stop; null if staff have not said.</summary>
+        public string? Costs(string? price) => price is null ? null : $"{words.Price}: {price.TrimEnd('.')}";
 
         /// <summary>Says when something returns, e.g. "Hver mandag kl. 18–20" or "Første tirsdag i måneden kl. 12–14".</summary>
         public string Rhythm(WeeklyTime time)
@@ -128,8 +140,8 @@ internal static class OfferingWords
         /// <summary>Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already does, and always will.</summary>
         public string Season(WeeklyTimes times, DateOnly today) => NorwegianDates.Capital(string.Join(" ", new[]
         {
-            times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.Days(from, from, words)}" : null,
-            times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.Days(until, until, words)}" : null,
+            times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.Days(from, from, words, today)}" : null,
+            times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.Days(until, until, words, today)}" : null,
         }.OfType<string>()));
 
         public string Of(OfferingKind kind) => kind switch

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.Updates;
@@ -15,13 +16,12 @@ internal static class OfferingsOnPages
 
     /// <summary>The text in the language of the page, else a Norwegian one. If all were erased, its title says what it is.</summary>
     public static UpdateText TextIn(this OfferingView it, SiteWords words) =>
-        it.Facts.Texts.FirstOrDefault(text => text.Language == words.Language) ?? it.Facts.Texts.FirstOrDefault(text => text.Language is "nb" or "nn")
-            ?? it.Facts.Texts.FirstOrDefault() ?? new(words.Language, words.Of(it.Facts.Kind), "");
+        it.Facts.Texts.TextIn(words) ?? new(words.Language, words.Of(it.Facts.Kind), "");
 
-    /// <summary>True if people can just come, and somebody has confirmed it lately.</summary>
-    public static bool IsForAnybody(this OfferingView it, DateOnly today) =>
-        it is { State: OfferingState.Published, Facts.Access: OfferingAccess.WalkIn, IsHouseDeclined: false }
-        && !it.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
+    public static UpdateText? TextIn(this ImmutableArray<UpdateText> texts, SiteWords words) =>
+        texts.FirstOrDefault(it => it.Language == words.Language)
+            ?? texts.FirstOrDefault(it => it.Language is "nb" or "nn")
+            ?? texts.FirstOrDefault();
 
     /// <summary>
     /// Where to go in one line: the centre and the town, or the house if it is in another town than the centre. On the centre's own page its name would say

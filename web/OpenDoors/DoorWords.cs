@@ -11,6 +11,7 @@ internal static class DoorWords
     extension(SiteWords words)
     {
         public string OpenToday => words["Åpent i dag", "Ope i dag", "Open today"];
+        public string HouseIsOpen => words["Huset er åpent:", "Huset er ope:", "The centre is open:"];
         public string WhereToGo => words["Steder å gå", "Stader å gå", "Places to go"];
 
         /// <summary>Promises open doors only if all of them are.</summary>
@@ -76,7 +77,7 @@ internal static class DoorWords
         }.OfType<string>());
 
         /// <summary>Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say the same are one.</summary>
-        public ImmutableArray<string> Exceptions(ImmutableArray<DoorDay> days)
+        public ImmutableArray<string> Exceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)
         {
             var lines = ImmutableArray.CreateBuilder<string>();
             for (var first = 0; first < days.Length;)
@@ -88,7 +89,7 @@ internal static class DoorWords
                     last++;
                 }
 
-                lines.Add($"{NorwegianDates.Days(days[first].Date, days[last].Date, words)}: {words.HoursOf(days[first])}");
+                lines.Add($"{NorwegianDates.Days(days[first].Date, days[last].Date, words, today)}: {words.HoursOf(days[first])}");
                 first = last + 1;
             }
 

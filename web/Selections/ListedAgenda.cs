@@ -34,11 +34,15 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
     private static ListedItem ItemOf(OfferingView offering, SiteContext at)
     {
         var text = Languages.Choose(offering.Facts.Texts, at.TextLanguage ?? at.Words.Language, it => it.Language)!;
-        string?[] facts = [offering.WhereIn(at), at.Words.HowToCome(offering, at.Today)];
+        string?[] facts =
+        [
+            offering.WhereIn(at), at.Words.HowToCome(offering, at.Today),
+            at.Words.ForPeople(offering.ForWhom()), at.Words.Costs(offering.Facts.Price),
+        ];
         return new($"agenda/{offering.Id}", text.Title, string.Join(". ", facts.OfType<string>()), at.AddressOf(offering))
         {
             Written = (text.Title, text.Language),
-            WrittenInText = [offering.Facts.Place.Venue],
+            WrittenInText = [offering.Facts.Place.Venue, offering.Facts.Price?.TrimEnd('.')],
             Authors = [at.NameOf(offering.Owner)],
             Changed = offering.Changed,
         };

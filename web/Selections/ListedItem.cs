@@ -48,7 +48,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         {
             RssKey = item.Key,
             Written = (entry.Title, entry.Language),
-            WrittenInText = [occurrence.Reason?.TrimEnd('.'), occurrence.Offering?.Facts.Place.Venue],
+            WrittenInText =
+                [occurrence.Reason?.TrimEnd('.'), occurrence.Offering?.Facts.Place.Venue, occurrence.Price()?.TrimEnd('.')],
             Authors = [.. occurrence.Centres.Union(occurrence.Members()).Select(at.NameOf)],
             Changed = occurrence.Modified,
         };

@@ -33,11 +33,13 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 /// <param name="Offering">The offering of which it is a date.</param>
 /// <param name="Activity">The activity. An activity that gives seats to a date of an offering has both ids.</param>
 /// <param name="Members">The member organisations that organise it.</param>
+/// <param name="Price">What it costs, as staff wrote it; null if they wrote nothing.</param>
+/// <param name="ForWhom">Whom it is for; empty for everybody.</param>
 internal sealed record OccurrenceResponse(
     string Id, string Title, string Language, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, OccurrenceState State, OccurrenceCause? Cause,
     string? Reason, WayToJoin Join, ImmutableArray<OrganisationId> Centres,
     ImmutableArray<OrganisationId> Members, OccurrencePlaceRecord Place, string Page, OfferingId? Offering,
-    ActivityId? Activity)
+    ActivityId? Activity, string? Price, ImmutableArray<ForWhom> ForWhom)
 {
     public static OccurrenceResponse Of(Occurrence it, SiteContext at)
     {
@@ -46,7 +48,7 @@ internal sealed record OccurrenceResponse(
             it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? entry.Note,
             it.Way, it.Centres.RemoveRange(it.Members()), it.Members(),
             new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
-            it.Activity?.Id);
+            it.Activity?.Id, it.Price(), it.ForWhom());
     }
 }
 

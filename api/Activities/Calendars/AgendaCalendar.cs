@@ -80,7 +80,11 @@ internal static class AgendaCalendar
     {
         var (day, place) = (DayEntry.Of(occurrence, at), occurrence.Place);
         var url = at.Host + day.Address;
-        string?[] lines = [at.Together(occurrence.Centres.Union(occurrence.Members())), day.Note, day.Say, url];
+        string?[] lines =
+        [
+            at.Together(occurrence.Centres.Union(occurrence.Members())), day.Note, day.Say,
+            at.Words.ForPeople(occurrence.ForWhom()), at.Words.Costs(occurrence.Price()), url,
+        ];
         CalendarEntry entry = new(
             Uid: $"{occurrence.Id}@agenda.network-backend",
             Sequence: CalendarEntry.SequenceAt(occurrence.Modified) + (occurrence.Activity?.Sequence ?? 0),

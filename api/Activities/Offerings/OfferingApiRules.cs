@@ -4,6 +4,11 @@ namespace NetworkBackend.Api.Offerings;
 
 internal static class OfferingApiRules
 {
+    public static ApiRule Subscriptions => new([OfferingOperations.GetCalendarOfOffering], """
+        An offering that has been public keeps its calendar. The calendar is empty while the offering is paused, ended or
+        only for members, because calendar programs keep their last copy after an error.
+        """);
+
     public static ApiRule Changes => new([OfferingOperations.ChangeOffering, OfferingOperations.PatchOffering], """
         `PUT /v1/offerings/{id}` accepts what `GET` returned. If you omit `exceptions`, the stored ones are kept; `[]`
         removes them. A `PUT` cannot change `id`, `owner` and `state`, and ignores `changed`, `years` and `came`.

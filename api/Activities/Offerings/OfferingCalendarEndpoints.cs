@@ -30,7 +30,14 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     private static async Task<FileResult> Of(OfferingId id, CalendarLanguage language, IGrainFactory grains, CancellationToken cancellation)
     {
         var calendar = await grains.AgendaQueries.Calendar(id, cancellation);
-        return calendar.Succeeded ? File(language, "avtale", [calendar.Value]) : calendar.Refusal.ToProblem();
+        if (calendar.Succeeded)
+        {
+            return File(language, "avtale", [calendar.Value]);
+        }
+
+        // After an error, calendar programs keep their last copy.
+        var mayHaveSubscribers = await grains.Offering(id).HasBeenPublic(cancellation);
+        return mayHaveSubscribers ? File(language, "avtale", []) : calendar.Refusal.ToProblem();
     }
 
     private static async Task<FileResult> OfCentre(OrganisationId id, CalendarLanguage language, IGrainFactory grains, CancellationToken cancellation)

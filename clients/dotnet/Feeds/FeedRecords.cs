@@ -32,6 +32,12 @@ public sealed record Occurrence(
 {
     /// <summary>The member organisations that organise it.</summary>
     public IReadOnlyList<string>? Members { get; init; }
+
+    /// <summary>What it costs, as staff wrote it; null if they wrote nothing.</summary>
+    public string? Price { get; init; }
+
+    /// <summary>Whom it is for, e.g. <c>relatives</c>; empty for everybody.</summary>
+    public IReadOnlyList<string>? ForWhom { get; init; }
 }
 
 public sealed record OccurrencePlace(string? Town, string? Venue, string? Address, bool Online) : ApiObject;

@@ -101,6 +101,10 @@ export interface Occurrence {
   page: string;
   offering: string | null;
   activity: string | null;
+  /** What it costs, as staff wrote it. */
+  price?: string | null;
+  /** Whom it is for, e.g. `relatives`; empty for everybody. */
+  forWhom?: string[];
 }
 
 export interface SubmittedResponse {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
@@ -163,6 +164,16 @@ public sealed partial record Occurrence(
     /// True if people need to know its state: it is not over, was never held, or may be later than a restore says.
     /// </summary>
     public bool MattersAt(DateTimeOffset now) => Ends > now || IsCancelled || Cause == OccurrenceCause.ScheduleLost;
+
+    /// <summary>What it costs, as staff wrote it; null if they wrote nothing.</summary>
+    public string? Price() => Activity?.Profile.Price ?? Offering?.Facts.Price;
+
+    /// <summary>Whom it is for, by the same fields and tags as selections go by; empty for everybody.</summary>
+    public ImmutableArray<ForWhom> ForWhom()
+    {
+        var ofActivity = Activity?.Profile.Tags is { } tags ? SuggestedTag.PeopleIn(tags) : [];
+        return [.. (Offering?.ForWhom() ?? []).Union(ofActivity).Order()];
+    }
 
     /// <summary>The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.</summary>
     public ImmutableArray<OrganisationId> Members() =>

@@ -69,4 +69,7 @@ public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 
     /// <summary>Returns the offering, or <c>offering.not_found</c> if the caller may not see it.</summary>
     [Alias("get")] Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
+
+    /// <summary>Returns true if everybody can see it, or once could.</summary>
+    [Alias("has-been-public")] Task<bool> HasBeenPublic(CancellationToken cancellation);
 }

@@ -5,6 +5,7 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Ids;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Weekly;
 
@@ -182,6 +183,10 @@ public sealed partial record OfferingView(
         { Access: OfferingAccess.Referral } => WayToJoin.Referral,
         _ => WayToJoin.ContactFirst,
     };
+
+    /// <summary>Whom it is for, also by its tags; empty for everybody.</summary>
+    public ImmutableArray<ForWhom> ForWhom() =>
+        Facts.Tags is { IsEmpty: false } tags ? [.. Facts.ForWhom.Union(SuggestedTag.PeopleIn(tags))] : Facts.ForWhom;
 
     /// <summary>Returns whether so many days have passed since somebody checked it.</summary>
     public bool IsUncheckedFor(int days, DateOnly today) => (Facts.Checked ?? DateOnly.MinValue).AddDays(days) < today;

@@ -23,6 +23,14 @@ public interface IDoorQueries : IGrainWithStringKey
     /// <summary>The doors from a place, e.g. <c>Elverum</c>, <c>2406</c> or nearly such a name; null if the text is none in Norway.</summary>
     [Alias("near")] Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation);
 
+    /// <summary>
+    /// For each of some days, the first few of these centres that are open then, without hours that are over.
+    /// </summary>
+    [Alias("open-on")]
+    Task<ImmutableArray<OpenHouse>> OpenOn(
+        ImmutableArray<DateOnly> days, ImmutableArray<OrganisationId> centres, int mostOfADay, DateTimeOffset now,
+        CancellationToken cancellation);
+
     /// <summary>The opening hours of one centre, or of all, as one line. Centres without hours are missing.</summary>
     [Alias("summaries")] Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation);
 

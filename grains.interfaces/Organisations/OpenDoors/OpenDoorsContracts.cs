@@ -76,7 +76,12 @@ public sealed partial record OtherTelephone(OrganisationId Centre, string Teleph
 [GenerateSerializer, Immutable, Alias("door")]
 public sealed partial record Door(
     OrganisationId Centre, DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt, string? Town, string? Address, string? Telephone,
-    int? Distance, OtherTelephone? Instead = null);
+    int? Distance, OtherTelephone? Instead = null)
+{
+    /// <summary>For a door that is not open: what people can still just come to in its house today.</summary>
+    [Id(0)]
+    public WalkInItem? WalkIn { get; init; }
+}
 
 /// <summary>All that a centre's page says about visits.</summary>
 /// <param name="Door">The door now.</param>

@@ -20,7 +20,7 @@ internal sealed class AgendaSources
     /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
     public AgendaSources(IEnumerable<House> houses, IEnumerable<OfferingView> offerings, IEnumerable<ActivityView> activities, AgendaSources? earlier = null)
     {
-        Directory = new(houses);
+        Directory = new(houses, now => WalkIns.At(this, now));
         var (knownOfferings, knownActivities) = (earlier?.Offerings.ToDictionary(it => it.View.Id), earlier?.Activities.ToDictionary(it => it.View.Id));
         bool IsSame(OrganisationId centre) => ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
         Offerings =
@@ -74,7 +74,9 @@ internal sealed class AgendaSources
     /// <summary>The activity that an update announces; null for other updates.</summary>
     public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;
 
-    private static OrganisationId HouseOf(OfferingView offering) => offering.Facts.Place.Location?.Centre ?? offering.Owner;
+    /// <summary>The centre whose house an offering names, or else its own.</summary>
+    public static OrganisationId HouseOf(OfferingView offering) =>
+        offering.Facts.Place.Location?.Centre ?? offering.Owner;
 
     private OfferingView? OfferingOf(ActivityView activity) => activity.Profile.Offering is { } id
         ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View

@@ -68,6 +68,9 @@ internal sealed partial record Offering
     /// <summary>Dates that feeds have shown, and that it no longer has.</summary>
     public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
 
+    /// <summary>True once everybody could see it, and so subscribe to its calendar.</summary>
+    public bool HasBeenPublic { get; init; }
+
     public Mentions Mentions { get; init; } = Mentions.None;
 
     /// <summary>The other centre in whose house it is, while it is shown.</summary>
@@ -211,8 +214,8 @@ internal sealed partial record Offering
 
     public Offering With(OfferingEvent change) => change switch
     {
-        OfferingWritten it => WithDropped(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
-        OfferingMoved it => WithDropped(this with { State = it.To, Changed = it.At }),
+        OfferingWritten it => WithHistory(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
+        OfferingMoved it => WithHistory(this with { State = it.To, Changed = it.At }),
         OfferingChecked it => this with { Facts = Facts! with { Checked = it.On } },
         OfferingCounted it => this with
         {
@@ -232,7 +235,11 @@ internal sealed partial record Offering
 
     public Offering With(ImmutableArray<OfferingEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
 
-    private Offering WithDropped(Offering after) => after with { Dropped = DroppedDates.After(this, after, after.Changed) };
+    private Offering WithHistory(Offering after) => after with
+    {
+        Dropped = DroppedDates.After(this, after, after.Changed),
+        HasBeenPublic = HasBeenPublic || after.IsPublic,
+    };
 
     private Refusal? Error(Caller by) => ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
 

@@ -25,7 +25,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public ImmutableArray<string> Writing { get; } = ["offering.written"];
 
-    public int SnapshotForm => 2;
+    public int SnapshotForm => 3;
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 

@@ -117,6 +117,9 @@ internal sealed partial class OfferingGrain(
         await Current(cancellation) is { } it && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
             ? await View(it, by, cancellation) : OfferingRefusals.NotFound;
 
+    public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
+        await Current(cancellation) is { State.HasBeenPublic: true };
+
     public async Task<Outcome<bool>> AnswerAsHost(
         Command command, OrganisationId centre, bool agrees, CancellationToken cancellation)
     {

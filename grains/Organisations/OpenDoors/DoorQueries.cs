@@ -36,6 +36,14 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
         Whereabouts.Sought(place) is { } sought
             ? sought.With((await StreetAt(now, cancellation)).From(sought.Place)) : null;
 
+    public async Task<ImmutableArray<OpenHouse>> OpenOn(
+        ImmutableArray<DateOnly> days, ImmutableArray<OrganisationId> centres, int mostOfADay, DateTimeOffset now,
+        CancellationToken cancellation)
+    {
+        var directory = await copy.Current(cancellation);
+        return [.. days.SelectMany(day => directory.OpenOn(day, centres, now).Take(mostOfADay))];
+    }
+
     public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
     {
         Conditions where = new(("centre =", centre?.Value));

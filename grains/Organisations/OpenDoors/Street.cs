@@ -44,9 +44,12 @@ internal sealed class Street
 
     /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
-    public Street(IEnumerable<House> houses, DateTimeOffset now)
+    /// <param name="walkIns">What people can just come to in each house for the rest of the day.</param>
+    public Street(
+        IEnumerable<House> houses, DateTimeOffset now, IReadOnlyDictionary<OrganisationId, WalkInItem>? walkIns = null)
     {
-        (House House, Door Door)[] doors = [.. houses.Select(it => (it, DoorOf(it, now)))];
+        (House House, Door Door)[] doors =
+            [.. houses.Select(it => (it, DoorOf(it, now, walkIns?.GetValueOrDefault(it.Id))))];
 
         // Examples have the number 00 00 00 00, which nobody answers.
         House[] answering =
@@ -56,17 +59,19 @@ internal sealed class Street
         byState = [.. all.OrderBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place))];
         Doors =
         [
-            .. all.OrderBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null }).ThenBy(it => order.IndexOf(it.Door.State))
+            .. all.OrderBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
+                .ThenBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null })
+                .ThenBy(it => order.IndexOf(it.Door.State))
                 .ThenBy(it => it.House.Profile.Name, byName).Select(it => it.Door),
         ];
         positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
         (computed, ChangesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
     }
 
-    /// <summary>All doors, open ones first, and last those that say "ring first" and have no number.</summary>
+    /// <summary>First the doors to go to today, and last those that say "ring first" and have no number.</summary>
     public ImmutableArray<Door> Doors { get; }
 
-    /// <summary>When the first door opens or closes; midnight at the latest.</summary>
+    /// <summary>When the first door changes; midnight at the latest.</summary>
     public DateTimeOffset ChangesAt { get; }
 
     public bool IsRightAt(DateTimeOffset now) => computed <= now && now < ChangesAt;
@@ -85,10 +90,17 @@ internal sealed class Street
     /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
     public ImmutableArray<Door> From(Place here) => NearestDoors.From(here, byState);
 
-    private static Door DoorOf(House house, DateTimeOffset now)
+    private static Door DoorOf(House house, DateTimeOffset now, WalkInItem? walkIn)
     {
         var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
-        return new(house.Id, state, opening, next, changesAt, house.Profile.Place ?? house.Place?.Name, house.Address, house.Telephone, Distance: null);
+        var town = house.Profile.Place ?? house.Place?.Name;
+        Door door = new(house.Id, state, opening, next, changesAt, town, house.Address, house.Telephone, Distance: null);
+        if (state == DoorState.Open || walkIn is null)
+        {
+            return door;
+        }
+
+        return door with { WalkIn = walkIn, ChangesAt = walkIn.Ends < changesAt ? walkIn.Ends : changesAt };
     }
 
     private static OtherTelephone? Nearest(House house, House[] answering) =>

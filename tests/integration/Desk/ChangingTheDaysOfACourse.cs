@@ -3,7 +3,9 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>Three Thursdays from 19 March 2099, 18 to 20. The clocks change on the 29th, and Easter is on 12 April.</summary>
+/// <summary>
+/// Three Thursdays from 19 March 2099, 18 to 20. The clocks change on the 29th, and Easter is on 12 April.
+/// </summary>
 [Collection("desk")]
 public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposable
 {
@@ -94,9 +96,28 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         await staff.Press("Lag den", ("dag", "2099-09-03"));
 
         await staff.PressEnter(("dato-fra", "2099-10-15T17:00"));
-        await staff.Press("Velg torsdag 15. oktober");
+        await staff.Press("Velg torsdag 15. oktober 2099 kl. 17");
 
         Assert.Equal("19:00", Typist.ValueOf(staff, "slutt-2099-10-29"));
+    }
+
+    [Fact]
+    public async Task a_cancelled_day_stays_on_the_page_until_it_is_added_again()
+    {
+        await Publish();
+        var form = staff.Address;
+        await staff.Press("Avlys");
+        await staff.Press("Gå videre", ("avlyst-dag", "2099-03-26"));
+        await staff.PressEnter(("grunn", "Snøstorm"));
+
+        await staff.Follow("Vis på nettstedet");
+
+        Says("Avlyst: torsdag 26. mars 2099 kl. 18–20");
+        Says("Snøstorm");
+        await staff.Open(form);
+        await staff.Press("Lagre", ("dag-ny", "2099-03-26"));
+        await staff.Follow("Vis på nettstedet");
+        Assert.DoesNotContain("Avlyst", staff.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -184,7 +184,7 @@ public class SigningUp(RunningGateway gateway)
         await organiser.PublishActivity();
         Assert.Equal(programme, organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
         await organiser.Follow("Vis på nettstedet");
-        Assert.Equal(["Mandag 27. april", "Tirsdag 28. april"], organiser.Page.QuerySelectorAll("h3:has(+ dl)").Select(it => it.TextContent));
+        Assert.Equal(["Mandag 27. april 2099", "Tirsdag 28. april 2099"], organiser.Page.QuerySelectorAll("h3:has(+ dl)").Select(it => it.TextContent));
     }
 
     [Theory]

@@ -81,7 +81,11 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         var found = (await Page("/tilbud?sted=Hamar&hva=bare-kom")).QuerySelector("main")!.TextContent;
         Assert.Contains(coffee, found, StringComparison.Ordinal);
         Assert.DoesNotContain(soup, found, StringComparison.Ordinal);
-        Assert.DoesNotContain(coffee, (await Page("/tilbud?sted=Hamar&hva=grupper")).QuerySelector("main")!.TextContent, StringComparison.Ordinal);
+
+        // The doors below the list name a café whatever somebody looks for.
+        var groups = await Page("/tilbud?sted=Hamar&hva=grupper");
+        groups.QuerySelector("main .doors")?.Remove();
+        Assert.DoesNotContain(coffee, groups.QuerySelector("main")!.TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

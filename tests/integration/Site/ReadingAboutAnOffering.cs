@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Site;
@@ -64,6 +65,47 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task a_past_season_ends_the_invitation_unless_there_are_no_fixed_times()
+    {
+        var (centre, id) = await Offering("Turgruppe");
+        using var staff = await Visitor.For(gateway, centre);
+        await staff.Open($"/desk/{centre}/tilbud/{id}");
+
+        await staff.PressEnter(("siste-dag", "2020-06-18"));
+
+        var page = await Page($"/tilbud/{id}");
+        Assert.Contains("Ingen flere datoer", staff.Text, StringComparison.Ordinal);
+        Assert.Equal("Ingen flere datoer", page.QuerySelector(".night .unlit")!.TextContent);
+        Assert.Contains("Til og med 18. juni 2020", page.Body!.TextContent, StringComparison.Ordinal);
+        await Change(id, new { times = Array.Empty<object>() });
+        Assert.Equal("Bare kom", (await Page($"/tilbud/{id}")).QuerySelector(".night .lit")!.TextContent);
+    }
+
+    [Fact]
+    public async Task partners_get_price_and_audience_and_a_familys_calendar_does_not()
+    {
+        var (centre, id) = await Offering("Middag");
+        await Change(id, new { price = "150 kr." });
+        var selection = $"centre={centre}&from=2099-03-01&to=2099-03-08";
+
+        Assert.Contains("\"price\":\"150 kr.\",\"forWhom\":[\"relatives\"]", await Text($"/v1/agenda?{selection}"));
+        Assert.Contains("Bare kom. For pårørende. Pris: 150 kr", await Text($"/feeds/activities.rss?{selection}"));
+        Assert.Contains(@"For pårørende\nPris: 150 kr", await Text($"/calendars/agenda.ics?{selection}"));
+        Assert.DoesNotMatch("rørende|150 kr", await Text($"/calendars/offerings/{id}.ics"));
+    }
+
+    [Theory, InlineData(true, 200), InlineData(false, 404)]
+    public async Task an_ended_offering_has_an_empty_calendar_only_if_it_was_public(bool publish, int status)
+    {
+        var (_, id) = await Offering("Sorggruppe", publish: publish);
+        (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, ("If-Match", "*"))).IsStatus(200);
+
+        var calendar = (await gateway.Public.Get($"/calendars/offerings/{id}.ics")).IsStatus(status);
+
+        Assert.DoesNotContain("VEVENT", Encoding.UTF8.GetString(calendar.Body), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task what_people_wrote_stays_text()
     {
         const string Title = "<script>alert('1')</script> & \"to\" <b>tre</b>";
@@ -83,20 +125,26 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         Assert.StartsWith("Tilbud", found.QuerySelector("p")!.TextContent, StringComparison.Ordinal);
     }
 
-    private async Task<(string Centre, string Id)> Offering(string title, DateTime? isChecked = null)
+    private async Task<(string Centre, string Id)> Offering(string title, DateTime? isChecked = null, bool publish = true)
     {
         var owner = gateway.Name("senter");
         var centre = new { kind = "local", name = owner, place = "Moss", contact = new { telephone = Mobile } };
         (await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*"))).IsStatus(201);
         var made = (await gateway.Operator.Post("/v1/offerings", new
         {
-            owner, kind = "open-group", access = "walk-in", town = "Moss", publish = true, holidays = "open", facilities = new[] { "step-free" },
+            owner, kind = "open-group", access = "walk-in", town = "Moss", publish, holidays = "open", facilities = new[] { "step-free" },
             forWhom = new[] { "relatives" }, firstTime = "Noen møter deg ved døra.", texts = new[] { new { language = "nb", title, body = "" } },
             times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "20:00" } },
             @checked = isChecked?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
         })).IsStatus(201);
         return (owner, made.Text("id"));
     }
+
+    private async Task Change(string id, object fields) =>
+        (await gateway.Operator.Patch($"/v1/offerings/{id}", fields, ("If-Match", "*"))).IsStatus(200);
+
+    private async Task<string> Text(string address) =>
+        Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body).Replace("\r\n ", "");
 
     private async Task<IHtmlDocument> Page(string address) =>
         new HtmlParser().ParseDocument(Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body));

@@ -20,7 +20,10 @@ internal static class OfferingEditWords
         public string HasEnded => words["Avsluttet", "Avslutta", "Ended"];
         public string OnRequest => words[
             "Folk avtaler når det passer", "Folk avtalar når det passar", "People arrange a time that suits them"];
-        public string NoMoreDates => words["Ingen flere datoer", "Ingen fleire datoar", "No more dates"];
+        public string CheckLastDay => words[
+            "Skal det fortsette, så se på siste dag og årstallet.",
+            "Skal det halde fram, så sjå på siste dag og årstalet.",
+            "If it is to continue, check its last day and the year."];
         public string NextTime => words["Neste gang", "Neste gong", "Next time"];
         public string LaterTimes => words["Senere", "Seinare", "Later"];
         public string NextTimes => words["De neste gangene", "Dei neste gongene", "The next dates"];

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>What people can just come to in the centres' houses today, whatever the opening hours say. Pure.</summary>
+internal static class WalkIns
+{
+    /// <summary>For each house the earliest that is on and not over. What lasts for days comes last.</summary>
+    public static Dictionary<OrganisationId, WalkInItem> At(AgendaSources sources, DateTimeOffset now)
+    {
+        var today = Oslo.DayOf(now);
+        var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
+        var found =
+            from date in Agenda.Of(inHouses, sources.Activities, sources.StandIns, new(today, today), now)
+            where date is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
+            where date.Ends > now && HouseOf(date) is not null
+            orderby (date.Ends - date.Starts).Days > 0
+            select date;
+        return found.DistinctBy(HouseOf).ToDictionary(it => HouseOf(it)!.Value, ItemOf);
+    }
+
+    private static OrganisationId? HouseOf(Occurrence date) =>
+        date.Activity is null ? AgendaSources.HouseOf(date.Offering!) : date.Place.House;
+
+    private static WalkInItem ItemOf(Occurrence date)
+    {
+        ImmutableArray<UpdateText> titles = date.Activity is { Profile: var profile }
+            ? [new(profile.Language, profile.Title, "")]
+            : [.. date.Offering!.Facts.Texts.Select(it => new UpdateText(it.Language, it.Title, ""))];
+        return new(date.Starts, date.Ends, titles, date.ForWhom(), date.Centres[0], date.Offering?.Id, date.Activity?.Id);
+    }
+}

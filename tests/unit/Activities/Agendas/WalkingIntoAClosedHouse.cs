@@ -1,0 +1,75 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using static NetworkBackend.Tests.Agendas.Planned;
+
+namespace NetworkBackend.Tests.Agendas;
+
+/// <summary>
+/// The house is open from 9 to 15. On Tuesday it has a course from 17 to 19, and a café from 20 to 1.
+/// </summary>
+public class WalkingIntoAClosedHouse
+{
+    private static readonly House house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
+    private static readonly House other = house with { Id = new("annet") };
+
+    private static readonly OfferingView cafe =
+        Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(20, 0), new(1, 0))] });
+
+    private static readonly ActivityView course = Course with
+    {
+        Profile = Course.Profile with { Access = OfferingAccess.WalkIn, Location = Location.At(house.Id), Tags = ["Unge"] },
+    };
+
+    [Fact]
+    public void the_door_names_the_next_item_until_that_ends()
+    {
+        AgendaSources sources = new([house], [cafe], [course]);
+        int[] hours = [-1, 8, 12, 18, 19, 24, 25];
+
+        var named = hours.Select(it => sources.Directory.StreetAt(At(Tuesday, 0).AddHours(it)).Doors[0].WalkIn);
+
+        Assert.Equal([null, "Kurs", null, "Kurs", "Kafé", "Kafé", null], named.Select(it => it?.Titles[0].Title));
+    }
+
+    [Fact]
+    public void an_item_in_doubt_elsewhere_or_with_a_threshold_is_not_named()
+    {
+        OfferingView[] offerings =
+        [
+            cafe.With(it => it.With(new(Tuesday, null, []))),
+            cafe.With(it => it with { Until = Monday }),
+            cafe with { IsHouseDeclined = true },
+            cafe with { Facts = cafe.Facts with { Checked = Monday.AddYears(-1) } },
+            cafe with { Facts = cafe.Facts with { Access = OfferingAccess.ContactFirst } },
+            cafe with { Facts = cafe.Facts with { Place = new("Hamar", null, "Parkgata 1", []) } },
+        ];
+
+        Assert.All(offerings, it => Assert.Empty(WalkIns.At(new([house], [it], []), At(Tuesday, 18))));
+        Assert.Empty(WalkIns.At(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18)));
+    }
+
+    [Fact]
+    public void a_borrowed_house_names_the_item_and_comes_first()
+    {
+        var borrowed = course with { Owner = other.Id };
+
+        var doors = new AgendaSources([other, house], [], [borrowed]).Directory.StreetAt(At(Tuesday, 18)).Doors;
+
+        Assert.Equal(house.Id, doors[0].Centre);
+        Assert.Equal(ForWhom.YoungPeople, Assert.Single(doors[0].WalkIn!.ForWhom));
+        Assert.Null(doors[1].WalkIn);
+    }
+
+    [Theory]
+    [InlineData(0, 14, Visits.WalkIn, true), InlineData(0, 15, Visits.WalkIn, false)]
+    [InlineData(1, 8, Visits.RingFirst, false), InlineData(5, 8, Visits.WalkIn, false)]
+    [InlineData(17, 8, Visits.WalkIn, false), InlineData(63, 8, Visits.WalkIn, false)]
+    public void a_day_is_open_only_by_checked_hours_that_are_not_over(int days, int hour, Visits visits, bool isOpen)
+    {
+        AgendaSources sources = new([house with { Hours = house.Hours! with { Visits = visits } }], [], []);
+
+        Assert.Equal(isOpen, sources.Directory.OpenOn(Monday.AddDays(days), [house.Id], At(Monday, hour)).Any());
+    }
+}
