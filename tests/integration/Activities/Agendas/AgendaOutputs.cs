@@ -16,6 +16,8 @@ namespace NetworkBackend.Tests.Agendas;
 internal sealed record Listed(
     string Id, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, string State, string[] Centres, string Page, string? Offering, string? Activity)
 {
+    public string Join { get; init; } = "";
+
     public string Path => new Uri(Page).AbsolutePath;
 
     public DateOnly Day => DateOnly.FromDateTime(NorwegianDates.Local(Starts));
@@ -79,9 +81,12 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     ];
 
     /// <summary>The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.</summary>
-    public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until)
+    public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until) =>
+        EntriesIn((await gateway.Public.Get(address)).IsStatus(200).Body, from, until);
+
+    public static string[] EntriesIn(byte[] file, DateOnly from, DateOnly until)
     {
-        var calendar = Ical.Net.Calendar.Load(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body))!;
+        var calendar = Ical.Net.Calendar.Load(Encoding.UTF8.GetString(file))!;
         var (begins, ends) = (NorwegianDates.Midnight(from.ToDateTime(default)), NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default)));
         return
         [

@@ -32,7 +32,8 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         var programme = days.Select(it => new { starts = $"{it:O}T18:00", ends = $"{it:O}T20:00", title = "Kveld" }).ToArray();
         Id = (await gateway.Operator.Post("/v1/activities", new
         {
-            owner = Centre, kind = "course", title = "Kurs", format = "physical", programme[0].starts, programme[^1].ends, programme,
+            owner = Centre, kind = "course", title = "Kurs", format = "physical", programme,
+            starts = $"{days[0]:O}T17:30", ends = $"{days[^1]:O}T21:00",
             location = new { kind = "house", centre = Centre }, pools = new { physical = new { capacity = Plan.Seats } },
             signUpUntil = "2099-01-01",
         })).IsStatus(201).Text("id");

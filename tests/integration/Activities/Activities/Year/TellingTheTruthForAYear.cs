@@ -17,7 +17,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 
 /// <summary>
 /// After each random step, the agenda, the calendar, the announcement, the list, and each participant's page and e-mail
-/// or task say what is true.
+/// or task say what is true. So do a subscriber's calendars, and the pages that invite people to a group.
 /// </summary>
 [Trait("Size", "rest")]
 public class TellingTheTruthForAYear
@@ -45,6 +45,9 @@ public class TellingTheTruthForAYear
         RandomCourse? course = null;
         RandomAnnouncement announcement = null!;
         var sequence = 0;
+        CalendarSubscriber subscriber = new(gateway);
+        RandomGroup group = new(gateway, subscriber, random);
+        await group.Open();
         for (var step = 0; step < steps; step++)
         {
             var today = Oslo.DayOf(clock.Now).AddDays(stride);
@@ -80,7 +83,12 @@ public class TellingTheTruthForAYear
             {
                 var mail = gateway.Post.Sent.Skip(sent).First(it => it.Address == guest.Email);
                 CheckSubject(mail.Subject, before, course.Plan, today);
+                var lead = course.Plan.Coming(today).Take(1).Select(it => $"Neste gang: {it:d.M.yyyy}");
+                Assert.All(lead, it => Assert.Contains(it, mail.Text.Split('\n')[0], StringComparison.Ordinal));
             }
+
+            await CheckTimes(gateway, subscriber, course, today);
+            await group.Step(today);
         }
     }
 
@@ -122,6 +130,33 @@ public class TellingTheTruthForAYear
         Assert.Equal(plan.InDoubt(today), entries.Where(it => Field(it, "STATUS") == "TENTATIVE").Select(DayOf));
         Assert.All(entries, it => Assert.Equal(plan.Place, Field(it, "LOCATION"), ignoreCase: true));
         return int.Parse(Field(file, "SEQUENCE"), CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>
+    /// The agenda has the course's own start and end, and calendars and e-mails have the agenda's hours.
+    /// </summary>
+    private static async Task CheckTimes(
+        RunningGateway gateway, CalendarSubscriber subscriber, RandomCourse course, DateOnly today)
+    {
+        var grains = gateway.Services.GetRequiredService<IGrainFactory>();
+        var days = (await grains.AgendaQueries.OfActivity(new(course.Id), default)).Value;
+        Assert.Equal(days[0].Activity!.Starts, days[0].Starts);
+        Assert.Equal(days[0].Activity!.Ends, days[^1].Ends);
+
+        var until = today.AddDays(300);
+        var agenda =
+            await new AgendaOutputs(gateway).Api($"/v1/agenda?centre={course.Centre}&from={today:O}&to={until:O}");
+        await subscriber.Check(
+            agenda, today, until, $"/calendars/appointments/{course.Id}.ics", $"/calendars/centres/{course.Centre}.ics");
+
+        var hours = agenda.Where(it => it.State != "cancelled").Select(
+            it => $@"(Tid|Deretter): {Oslo.Local(it.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
+                + $"{Oslo.Local(it.Ends):H.mm}");
+        foreach (var guest in course.Guests.Where(it => it.Email is not null))
+        {
+            var mail = gateway.Post.Sent.Last(it => it.Address == guest.Email);
+            Assert.All(hours, it => Assert.Matches(it, mail.Text));
+        }
     }
 
     private static async Task CheckGuests(RunningGateway gateway, RandomCourse course, DateOnly today)
