@@ -13,7 +13,8 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
     private const int HashesAtOnce = 100;
 
     /// <summary>The columns for <see cref="ToEvent"/>.</summary>
-    internal static readonly string Columns = $"position, version, type, payload, {EventTexts.Of("journal")} AS texts, person, organisation, role, at";
+    internal static readonly string Columns =
+        $"position, version, type, payload, {EventTexts.Of("journal")} AS texts, person, organisation, role, command, at";
 
     private static readonly string page = $"SELECT {Columns} FROM journal WHERE stream = @p0 AND version > @p1 ORDER BY version LIMIT @p2";
 
@@ -101,7 +102,10 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
 
     internal static RecordedEvent ToEvent(IRow row) => new(
         row.Long("position"), row.Long("version"), row.Text("type"), EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
-        row.TextOrNull("person"), row.TextOrNull("organisation"), row.Text("role"), row.Time("at"));
+        row.TextOrNull("person"), row.TextOrNull("organisation"), row.Text("role"), row.Time("at"))
+    {
+        Command = row.TextOrNull("command"),
+    };
 
     private static StoredText ToText(IRow row) => new(row.Text("hash"), row.Text("title"), row.Text("summary"), row.Text("body"));
 }

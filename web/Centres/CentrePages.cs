@@ -7,9 +7,9 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Pages;
 using NetworkBackend.Pictures;
+using NetworkBackend.Selections;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Centres;
 
@@ -110,7 +110,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     private async Task<ImmutableArray<FeedEntry>> News(OrganisationId id, CancellationToken cancellation)
     {
-        var news = await grains.WithoutActivities(await grains.FeedQueries.Page(FeedId.OfCentre(id), long.MaxValue, NewsShown * 3, cancellation), cancellation);
-        return news[..Math.Min(NewsShown, news.Length)];
+        FeedQuery newest = new(FeedId.OfCentre(id), Selection.All, After: null, NewsShown) { WithoutActivities = true };
+        return (await grains.FeedQueries.Read(newest, cancellation)).Entries;
     }
 }

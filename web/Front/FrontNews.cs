@@ -3,7 +3,6 @@ using NetworkBackend.Centres;
 using NetworkBackend.Feeds;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Front;
 
@@ -23,19 +22,19 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     /// <summary>The network has five. The page links to all centres, and stays small however many there are.</summary>
     private const int MostCentres = 12;
 
-    /// <summary>How many entries of a feed are read. Many of them can be announcements of activities.</summary>
+    /// <summary>How many entries of a feed are read, so that the stories can be of several centres.</summary>
     private const int LookedThrough = 20;
 
     /// <summary>How much older than the newest the large story can be.</summary>
     private static readonly TimeSpan stillNew = TimeSpan.FromDays(45);
 
     /// <summary>The entries to choose from.</summary>
-    public static async Task<ImmutableArray<FeedEntry>> ReadNewest(
+    public static Task<ImmutableArray<FeedEntry>> ReadNewest(
         IGrainFactory grains, SiteContext at, CancellationToken cancellation)
     {
         var ofCentres = RegionalCentres(at).Select(it => FeedId.OfCentre(it.Id));
-        var newest = await grains.FeedQueries.Newest([FeedId.All, FeedId.Joint, .. ofCentres], LookedThrough, cancellation);
-        return await grains.WithoutActivities(newest, cancellation);
+        ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. ofCentres];
+        return grains.FeedQueries.NewestWithoutActivities(feeds, LookedThrough, cancellation);
     }
 
     /// <param name="newest">The result of <see cref="ReadNewest"/>.</param>

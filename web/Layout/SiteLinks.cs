@@ -65,6 +65,10 @@ public sealed record SiteLinks(string Prefix)
 
     public string Of(ConsultationId id, string? title) => $"{Responses}/{Named(title, id.Value)}";
 
+    /// <summary>The page of an announcement's source.</summary>
+    public string Of(Announced source) =>
+        source.Activity is { } activity ? Of(activity, title: null) : Of(source.Consultation!.Value, title: null);
+
     public string Of(OrganisationId id) => $"{Centres}/{id}";
 
     /// <summary>The page of a member organisation.</summary>

@@ -5,7 +5,6 @@ using NetworkBackend.Feeds;
 using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
-using NetworkBackend.Web.Updates;
 
 namespace NetworkBackend.Web.Networks;
 
@@ -18,7 +17,6 @@ public sealed record SharedItems(
     FeedId Feed, ImmutableArray<Occurrence> Coming, ImmutableArray<FeedEntry> News, ImmutableArray<UpdateSummary> Materials)
 {
     private const int Shown = 6;
-    private const int LookedThrough = 30;
 
     /// <summary>The parameter that selects these items in feeds and calendars.</summary>
     public string FeedQuery => Feed.Network is { } network ? $"network={network}" : $"member={Feed.Member}";
@@ -35,8 +33,9 @@ public sealed record SharedItems(
         var filter = UpdateFilter.Published with { Selection = selection, IsMaterial = true };
         var materials = await grains.UpdateQueries.List(Caller.Public, filter, before: null, Shown, cancellation);
 
-        var entries = await grains.FeedQueries.Page(feed, long.MaxValue, LookedThrough, cancellation);
-        var news = (await grains.WithoutActivities(entries, cancellation)).ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
+        FeedQuery newest = new(feed, Selection.All, After: null, Shown + materials.Length) { WithoutActivities = true };
+        var page = await grains.FeedQueries.Read(newest, cancellation);
+        var news = page.Entries.ExceptBy(materials.Select(it => it.Update.Id), it => it.Update);
         return new(feed, coming.Items, [.. news.Take(Shown)], materials.RemoveAll(it => it.Texts.IsEmpty));
     }
 }

@@ -32,10 +32,14 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
     {
         var (words, choice) = (at.Words, ChoiceOf(query));
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
-        var found = choice.Reader.Errors.Count > 0
-            ? new([], Next: null)
-            : await grains.FeedQueries.Select(choice.List.Feed!.Value, choice.Selection, before, PageSize, cancellation);
-        var older = found.Next is { } next
+        FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
+        if (choice.Reader.Errors.Count == 0)
+        {
+            FeedQuery wanted = new(choice.List.Feed!.Value, choice.Selection, new(Arrival: before), PageSize);
+            found = await grains.FeedQueries.Read(wanted with { WithoutActivities = true }, cancellation);
+        }
+
+        var older = found.Next?.Arrival is { } next
             ? string.Create(CultureInfo.InvariantCulture, $"{at.Links.News}?{query.WithoutPosition}for={next.Dated.UtcTicks}_{next.Id}")
             : null;
         string?[] subjects =

@@ -9,6 +9,7 @@ using NetworkBackend.Networks;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Recommendations;
+using NetworkBackend.Selections;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.OpenDoors;
@@ -98,10 +99,9 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return SiteRefusals.NoSuchPage;
         }
 
-        var entries = await grains.FeedQueries.Page(feed, query.Before ?? long.MaxValue, PageSize + 1, cancellation);
-        var page = entries[..Math.Min(PageSize, entries.Length)];
-        var shown = await grains.WithoutActivities(page, cancellation);
-        var older = entries.Length > PageSize ? $"{at.Links.News}?{query.WithoutPosition}eldre={page[^1].Place}" : null;
+        FeedQuery wanted = new(feed, Selection.All, new(query.Before), PageSize) { WithoutActivities = true };
+        var (shown, next, _, _) = await grains.FeedQueries.Read(wanted, cancellation);
+        var older = next is null ? null : $"{at.Links.News}?{query.WithoutPosition}eldre={next.Place}";
         ImmutableArray<ListChoice> choices =
         [
             new(words.AllNews, at.Links.News, feed == FeedId.All),
@@ -129,7 +129,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         var via = entry.Via is { } link && Uri.TryCreate(link, UriKind.Absolute, out var uri)
             && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
         var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
-        var announced = update.IsAnnouncement ? await grains.UpdateQueries.Announced(id, cancellation) : null;
+        var announced = entry.Announces;
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
         {
             // Whoever taps the headline wants the text, and not the sentence that announces it.

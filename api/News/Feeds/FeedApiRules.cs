@@ -22,6 +22,9 @@ internal static class FeedApiRules
         **The original URL** of imported news is `rel="via"` in Atom and RSS, `external_url` and `_network.origin` in
         JSON, a link in HTML.
 
+        **Announcements** link to their activity or joint text with `rel="related"` in Atom and RSS. JSON has its id in
+        `_network.activity` or `_network.consultation`. Archives and withdrawn entries have neither.
+
         **Withdrawn entries** are listed as `at:deleted-entry` in Atom and in `_network.deleted` in JSON, until the feed
         is next archived, which happens after every 100 changes. A filtered feed looks at the last 1,000 updates that
         changed, and lists as deleted up to 100 of them that no longer match the filter. RSS omits withdrawn entries,

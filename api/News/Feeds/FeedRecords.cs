@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Updates;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
@@ -55,6 +57,14 @@ internal sealed record FeedEntryResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? PinnedUntil,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page)
 {
+    /// <summary>The activity that it announces, while the update is published and the activity is listed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ActivityId? Activity { get; init; }
+
+    /// <summary>The consultation, op-ed or oral hearing whose joint text it announces.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ConsultationId? Consultation { get; init; }
+
     public static FeedEntryResponse Of(FeedId feed, FeedEntry entry, string? language)
     {
         var text = Languages.Choose(entry.Texts, language);
@@ -79,7 +89,11 @@ internal sealed record FeedEntryResponse(
             Picture: entry.Picture is { } picture ? ShownPictureResponse.From(picture) : null,
             Pictures: entry.Gallery.IsEmpty ? null : [.. entry.Gallery.Select(FigureResponse.From)],
             PinnedUntil: null,
-            Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null);
+            Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null)
+        {
+            Activity = entry.Announces?.Activity,
+            Consultation = entry.Announces?.Consultation,
+        };
     }
 }
 

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Files;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Networks;
 using NetworkBackend.Api.Proceedings;
 using NetworkBackend.Api.Updates.Html;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -107,6 +109,14 @@ internal sealed record UpdateResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
+    /// <summary>The activity that it announces, while the update is published and the activity is listed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ActivityId? Activity { get; init; }
+
+    /// <summary>The consultation, op-ed or oral hearing whose joint text it announces.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ConsultationId? Consultation { get; init; }
+
     /// <summary>Where it was first published.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? OriginalUrl { get; init; }
@@ -173,6 +183,8 @@ internal sealed record UpdateResponse(
         Material: MaterialRecord.From(view.Content.Material),
         RemovedFrom: NetworkRemovalResponse.From(view.Removals))
     {
+        Activity = view.Announces?.Activity,
+        Consultation = view.Announces?.Consultation,
         OriginalUrl = view.Content.OriginalUrl,
         OriginalDate = view.Content.OriginalDate,
         Tag = EntityTag.Of(view.Version, view.Full ? Full : null),

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Files;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -40,6 +42,14 @@ internal sealed record UpdateSummaryResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<MediaRecord>? Media,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] MaterialRecord? Material)
 {
+    /// <summary>The activity that it announces, while the update is published and the activity is listed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ActivityId? Activity { get; init; }
+
+    /// <summary>The consultation, op-ed or oral hearing whose joint text it announces.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ConsultationId? Consultation { get; init; }
+
     public static UpdateSummaryResponse From(UpdateSummary summary) => new(
         Id: summary.Update.Id,
         State: summary.Update.State,
@@ -62,7 +72,11 @@ internal sealed record UpdateSummaryResponse(
         Withdrawn: summary.Update.Withdrawn,
         Files: UpdateResponse.FilesOf(summary.Update.Content),
         Media: UpdateResponse.MediaOf(summary.Update.Content),
-        Material: MaterialRecord.From(summary.Update.Content.Material));
+        Material: MaterialRecord.From(summary.Update.Content.Material))
+    {
+        Activity = summary.Update.Announces?.Activity,
+        Consultation = summary.Update.Announces?.Consultation,
+    };
 }
 
 /// <summary>A revision in a list, with the beginning of its texts. <c>redacted</c> lists the languages whose texts were erased.</summary>

@@ -9,6 +9,12 @@ public sealed record FeedEntry(
     /// <summary><c>centre</c> or <c>member</c>.</summary>
     public string? OwnerKind { get; init; }
 
+    /// <summary>The listed activity that it announces.</summary>
+    public string? Activity { get; init; }
+
+    /// <summary>The consultation whose joint text it announces.</summary>
+    public string? Consultation { get; init; }
+
     /// <summary>The member organisations that stand behind it.</summary>
     public IReadOnlyList<string>? Members { get; init; }
 

@@ -13,6 +13,12 @@ public sealed record Update(
     /// <summary><c>centre</c> or <c>member</c>.</summary>
     public string? OwnerKind { get; init; }
 
+    /// <summary>The listed activity that it announces.</summary>
+    public string? Activity { get; init; }
+
+    /// <summary>The consultation whose joint text it announces.</summary>
+    public string? Consultation { get; init; }
+
     /// <summary>The networks whose coordinators have removed it.</summary>
     public IReadOnlyList<NetworkRemoval>? RemovedFrom { get; init; }
 

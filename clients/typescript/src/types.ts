@@ -72,6 +72,10 @@ export interface FeedEntry {
   topics: string[];
   tags: string[];
   ownerKind?: OwnerKind;
+  /** The listed activity that it announces. */
+  activity?: string;
+  /** The consultation whose joint text it announces. */
+  consultation?: string;
   /** The member organisations that stand behind it. */
   members?: string[];
   picture?: Picture;
@@ -143,6 +147,10 @@ export interface Update {
   }[];
   members?: Update["centres"];
   ownerKind?: OwnerKind;
+  /** The listed activity that it announces. */
+  activity?: string;
+  /** The consultation whose joint text it announces. */
+  consultation?: string;
   /** The networks whose coordinators have removed it. */
   removedFrom?: { network: string; reason: string | null }[];
   pictures?: { id: string; caption?: string | null; credit?: string | null }[];

@@ -51,6 +51,10 @@ public sealed partial record FeedEntry(
     [Id(0)]
     public ImmutableArray<OrganisationId> Members { get; init; } = [];
 
+    /// <summary>The listed activity or the joint text that it announces, if any.</summary>
+    [Id(1)]
+    public Announced? Announces { get; init; }
+
     /// <summary>Its pictures; empty if it has only a lead picture without caption and credit.</summary>
     [Id(30)]
     public ImmutableArray<Figure> Gallery { get; init; } = [];

@@ -17,7 +17,12 @@ public sealed partial record FeedCursor(long? Place = null, UpdateCursor? Arriva
 /// <param name="After">The end of the previous page; null for the first.</param>
 /// <param name="Limit">The maximum number of entries.</param>
 [GenerateSerializer, Immutable, Alias("feed-query")]
-public sealed partial record FeedQuery(FeedId Feed, Selection Selection, FeedCursor? After, int Limit);
+public sealed partial record FeedQuery(FeedId Feed, Selection Selection, FeedCursor? After, int Limit)
+{
+    /// <summary>True to skip the announcements of activities. The page then has no pinned entries or version.</summary>
+    [Id(0)]
+    public bool WithoutActivities { get; init; }
+}
 
 /// <summary>A page of a feed, without bodies.</summary>
 /// <param name="Entries">The entries, newest first.</param>

@@ -34,6 +34,10 @@ public interface IFeedQueries : IGrainWithStringKey
     /// <summary>Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.</summary>
     [Alias("newest")] Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
 
+    /// <summary>Like <see cref="Newest"/>, but skips the announcements of activities.</summary>
+    [Alias("newest-without-activities")] Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
+        ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
+
     /// <summary>Returns the front page: the newest joint updates, and all centres by id with their newest update.</summary>
     [Alias("wall")] Task<Wall> Wall(CancellationToken cancellation);
 

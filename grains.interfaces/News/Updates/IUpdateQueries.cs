@@ -45,6 +45,10 @@ public sealed partial record UpdateFilter(
     [Id(4)]
     public Selection Selection { get; init; } = Selection.All;
 
+    /// <summary>Activities whose announcements are left out.</summary>
+    [Id(5)]
+    public ImmutableArray<ActivityId> NotAnnouncing { get; init; } = [];
+
     /// <summary>All published updates.</summary>
     public static UpdateFilter Published { get; } =
         new(Owner: null, Centre: null, Network: null, Topic: null, Tag: null, UpdateState.Published, From: null, To: null);
@@ -65,10 +69,14 @@ public sealed partial record Announced(ActivityId? Activity, ConsultationId? Con
 [Alias("update-queries"), GrainKey('q', "updates")]
 public interface IUpdateQueries : IGrainWithStringKey
 {
-    /// <summary>Returns what an update announces automatically; null if people wrote it.</summary>
+    /// <summary>Returns what an update announces, also an unlisted activity; null if people wrote it.</summary>
     [Alias("announced")] Task<Announced?> Announced(UpdateId update, CancellationToken cancellation);
 
-    /// <summary>Returns for each of some updates the activity that it announces, or null.</summary>
+    /// <summary>The same for an organisation's staff. Only its parties get an unlisted activity.</summary>
+    [Alias("announced-to")] Task<Announced?> AnnouncedTo(
+        Caller by, OrganisationId organisation, UpdateId update, CancellationToken cancellation);
+
+    /// <summary>Returns for each of some updates the listed activity that it announces, or null.</summary>
     [Alias("announced-activities")] Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation);
 
     /// <summary>Returns those of the given centres for which nobody can answer at the desk.</summary>

@@ -98,6 +98,10 @@ public sealed partial record UpdateView(
     /// <summary>The networks that coordinators removed from it. Only for its owner.</summary>
     [Id(3)]
     public ImmutableArray<NetworkRemoval> Removals { get; init; } = [];
+
+    /// <summary>The listed activity or the joint text that it announces, if any.</summary>
+    [Id(10)]
+    public Announced? Announces { get; init; }
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

@@ -20,9 +20,6 @@ internal static partial class ActivityAnnouncement
     public static IEnumerable<UpdateId> IdsFor(ActivityId id, Activity activity) =>
         Enumerable.Range(0, activity.IsAnnounced ? activity.TimesUnlisted + 1 : 0).Select(it => IdFor(id, it));
 
-    /// <summary>If an update is one of an activity's announcements, this is the id of the first of them.</summary>
-    public static string FirstOf(UpdateId update) => update.Value[..Math.Min(update.Value.Length, "upd-".Length + DigestLength)];
-
     /// <param name="of">The activity.</param>
     /// <param name="organisers">The organisers' names, the owner's first.</param>
     /// <param name="reason">The reason for the last format or schedule change.</param>

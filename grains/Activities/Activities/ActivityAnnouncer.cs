@@ -1,6 +1,7 @@
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
+using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
@@ -108,7 +109,7 @@ internal sealed class ActivityAnnouncer(
         }
 
         var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
-        var open = standings.Where(it => it is { Exists: true, IsClosed: false, IsMember: true });
+        var open = standings.Where(it => PostingRule.Of(it, isCentre: true, isNews: false) == Posting.Allowed);
         return labels with { Networks = [.. open.Select(it => it.Id)] };
     }
 

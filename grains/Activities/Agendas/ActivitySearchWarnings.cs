@@ -2,11 +2,13 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Search;
 using NetworkBackend.Shared.Search;
+using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
 
 /// <summary>Gives the hit of an activity or its announcement the remaining days, unless all of them are on.</summary>
-internal sealed class ActivitySearchWarnings(AgendaSourcesCopy agenda, TimeProvider clock) : ISearchWarnings
+internal sealed class ActivitySearchWarnings(
+    AgendaSourcesCopy agenda, AnnouncementSources announcements, TimeProvider clock) : ISearchWarnings
 {
     public async Task<ImmutableArray<FoundThing>> AddTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation)
     {
@@ -16,15 +18,18 @@ internal sealed class ActivitySearchWarnings(AgendaSourcesCopy agenda, TimeProvi
         }
 
         var sources = await agenda.Current(cancellation);
-        return [.. hits.Select(it => it with { Days = DaysOf(it, sources) })];
+        var updates = hits.Where(it => it.Kind == ThingKind.Update).Select(it => new UpdateId(it.Id));
+        var announced = await announcements.Public(updates, cancellation);
+        return [.. hits.Select(it => it with { Days = DaysOf(it, sources, announced) })];
     }
 
-    private ImmutableArray<Occurrence> DaysOf(FoundThing hit, AgendaSources sources)
+    private ImmutableArray<Occurrence> DaysOf(
+        FoundThing hit, AgendaSources sources, Dictionary<UpdateId, Announced> announced)
     {
         ActivityId? id = hit.Kind switch
         {
             ThingKind.Activity => new ActivityId(hit.Id),
-            ThingKind.Update => sources.AnnouncedBy(new(hit.Id)),
+            ThingKind.Update => announced.GetValueOrDefault(new(hit.Id))?.Activity,
             _ => null,
         };
         if (id is null || sources.Listed(id.Value) is not { } activity)

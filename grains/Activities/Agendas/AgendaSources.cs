@@ -4,14 +4,12 @@ using NetworkBackend.Activities;
 using NetworkBackend.Members;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
-using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
 
 /// <summary>All that doors and the public agenda follow from. Immutable, apart from what it remembers of its own results. Thread-safe.</summary>
 internal sealed class AgendaSources
 {
-    private readonly Lazy<FrozenDictionary<string, ActivityId>> announced;
     private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> byId;
 
     /// <param name="houses">The centres that are not closed for good.</param>
@@ -40,7 +38,6 @@ internal sealed class AgendaSources
         ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
         byId = new(() => Activities.ToDictionary(it => it.View.Id));
-        announced = new(() => Activities.ToFrozenDictionary(it => ActivityAnnouncement.IdFor(it.View.Id).Value, it => it.View.Id, StringComparer.Ordinal));
     }
 
     public HouseDirectory Directory { get; }
@@ -70,9 +67,6 @@ internal sealed class AgendaSources
 
     /// <summary>Null for an activity that is in no list.</summary>
     public PlacedActivity? Listed(ActivityId id) => byId.Value.GetValueOrDefault(id);
-
-    /// <summary>The activity that an update announces; null for other updates.</summary>
-    public ActivityId? AnnouncedBy(UpdateId update) => announced.Value.TryGetValue(ActivityAnnouncement.FirstOf(update), out var activity) ? activity : null;
 
     /// <summary>The centre whose house an offering names, or else its own.</summary>
     public static OrganisationId HouseOf(OfferingView offering) =>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Centres;
 using NetworkBackend.Members;
 using NetworkBackend.Pictures;
+using NetworkBackend.Selections;
 using NetworkBackend.Shared.Consents;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
@@ -16,7 +17,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
           e.pinned_until AS pinned_until, (e.gone OR u.state <> 'published') AS away, u.owner AS owner,
           u.published AS published, u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags,
           u.imported_from AS imported_from, v.language AS language, c.title AS title, c.summary AS summary,
-          {StoredPictures.Columns}
+          {StoredPictures.Columns}, {AnnouncementSources.PublicColumns}
         """;
 
     private const string Bodies = """
@@ -37,6 +38,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private const string Entries = $"{OfAllFeeds} WHERE e.feed = @p0";
     private const string Present = $"{Entries} AND NOT e.gone";
     private const string NewestFirst = "ORDER BY e.stands DESC, e.place DESC";
+
+    /// <summary>A subquery for each entry keeps the planner on the feed's index, which a join would not.</summary>
+    private const string WithoutActivities =
+        "AND (SELECT n.announced_activity IS NULL FROM update_row n WHERE n.id = e.update_id)";
 
     /// <summary>
     /// Without statistics, PostgreSQL expects fewer entries than the limit, and sorts them all. If a subquery hides the
@@ -64,7 +69,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private const string Centres = $"""
         SELECT c.id AS centre, c.profile AS profile, v.place AS variant,
           e.place AS place, e.stands AS stands, e.seq AS seq, e.update_id AS update_id, e.revision AS revision, e.pinned_until AS pinned_until, u.imported_from AS imported_from, u.owner AS owner, u.published AS published,
-          u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags, v.language AS language, t.title AS title, t.summary AS summary, {StoredPictures.Columns}
+          u.revised AS revised, u.others AS others, u.topics AS topics, u.tags AS tags, v.language AS language, t.title AS title, t.summary AS summary, {StoredPictures.Columns},
+          {AnnouncementSources.PublicColumns}
         FROM (SELECT o.id AS id, o.profile AS profile,
             (SELECT n.update_id FROM feed_entry n
               WHERE n.feed = 'centres/' || o.id AND NOT n.gone
@@ -94,15 +100,18 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>Entries below a position, newest first, without bodies.</summary>
     public async Task<ImmutableArray<FeedEntry>> Below(FeedId feed, long place, int limit, CancellationToken cancellation) =>
-        [.. (await Below(feed, place, limit, withBodies: false, cancellation)).Select(it => it.Entry)];
+        [.. (await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation))
+            .Select(it => it.Entry)];
 
-    /// <summary>Entries below a position, newest first.</summary>
-    public async Task<ImmutableArray<EntryRow>> Below(
-        FeedId feed, long place, int limit, bool withBodies, CancellationToken cancellation)
+    /// <summary>The entries of a whole feed after a cursor, newest first.</summary>
+    public async Task<ImmutableArray<EntryRow>> Below(FeedQuery query, bool withBodies, CancellationToken cancellation)
     {
-        var stands = await Stands(readModel, feed, place, cancellation);
+        var place = query.After?.Place ?? long.MaxValue;
+        var stands = await Stands(readModel, query.Feed, place, cancellation);
+        var filter = query.WithoutActivities ? WithoutActivities : "";
         Statement wanted = new(
-            $"{Present} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3", [feed.Value, stands, place, (long)limit]);
+            $"{Present} {filter} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3",
+            [query.Feed.Value, stands, place, (long)query.Limit]);
         return (await Read(wanted, withBodies, cancellation)).RemoveAll(it => it.IsAway);
     }
 
@@ -146,11 +155,13 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <inheritdoc cref="IFeedQueries.Newest"/>
-    public async Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<FeedEntry>> Newest(
+        ImmutableArray<FeedId> feeds, int limit, bool withoutActivities, CancellationToken cancellation)
     {
+        var filter = withoutActivities ? WithoutActivities : "";
         var tops = feeds.Select((_, index) => $"""
             SELECT update_id FROM (SELECT update_id FROM (
-              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {Top}) head
+              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {filter} {Top}) head
               LIMIT @p1) newest
             """);
 
@@ -327,7 +338,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             PinnedUntil: row.TimeOrNull("pinned_until"),
             IsImported: row.TextOrNull("imported_from") is not null,
             Stands: row.Long("stands"),
-            Picture: StoredPictures.Of(row)) { Members = [.. others.Members] };
+            Picture: StoredPictures.Of(row))
+        {
+            Members = [.. others.Members],
+            Announces = AnnouncementSources.In(row),
+        };
     }
 
     private static EntryText? TextOf(IRow row) =>

@@ -17,7 +17,7 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         }
 
         var limit = query.Limit;
-        var found = await entries.Below(query.Feed, query.After?.Place ?? long.MaxValue, limit + 1, withBodies, cancellation);
+        var found = await entries.Below(query with { Limit = limit + 1 }, withBodies, cancellation);
         return found.Length > limit ? (found[..limit], new FeedCursor(found[limit - 1].Entry.Place)) : (found, null);
     }
 
@@ -33,6 +33,11 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         }
 
         var selected = await news.Of(query.Feed, query.Selection, cancellation);
+        if (query.WithoutActivities)
+        {
+            selected = selected.WithoutActivities();
+        }
+
         var (arrivals, next) = await selected.Page(before, query.Limit, cancellation);
         var rows = await RowsOf(query.Feed, arrivals, withBodies, cancellation);
         return (rows, next is null ? null : new FeedCursor(Arrival: next));

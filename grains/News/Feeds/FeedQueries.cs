@@ -17,7 +17,7 @@ internal sealed class FeedQueries(
 {
     public async Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation)
     {
-        if (query is { Selection.IsAll: true, After: null })
+        if (query is { Selection.IsAll: true, After: null, WithoutActivities: false })
         {
             var window = await entries.Window(query.Feed, query.Limit, cancellation);
             diagnostics.ReportFeedVersion(query.Feed.Value, window.Version);
@@ -48,7 +48,11 @@ internal sealed class FeedQueries(
             it => new FeedChange(it.IsAway ? it.Entry with { Texts = [] } : it.Entry, it.IsAway))];
 
     public Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation) =>
-        entries.Newest(feeds, limit, cancellation);
+        entries.Newest(feeds, limit, withoutActivities: false, cancellation);
+
+    public Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
+        ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation) =>
+        entries.Newest(feeds, limit, withoutActivities: true, cancellation);
 
     public async Task<Wall> Wall(CancellationToken cancellation)
     {
@@ -97,7 +101,7 @@ internal sealed class FeedQueries(
     /// <summary>Older pages have no version, so that their ETags stay when news is published.</summary>
     private async Task<long?> VersionWithinWindow(FeedQuery query, CancellationToken cancellation)
     {
-        if (query is not { Selection.IsAll: true, After.Place: { } place })
+        if (query is not { Selection.IsAll: true, WithoutActivities: false, After.Place: { } place })
         {
             return null;
         }

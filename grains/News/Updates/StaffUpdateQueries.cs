@@ -50,8 +50,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         where.Add($"(u.state <> 'withdrawn' OR EXISTS (SELECT 1 FROM {Texts}))");
         if (filter.Update is null)
         {
-            // Staff would take an announcement for its activity.
-            where.Add($"NOT ({AnnouncementLog.IsOfActivity})");
+            // Staff would take an announcement for its source. A search still finds the headline of a joint text.
+            where.Add(Conditions.Residual("u.announced_activity IS NULL"));
+            where.Add(wanted.IsEmpty ? Conditions.Residual("u.announced_text IS NULL") : null);
         }
 
         if (!wanted.IsEmpty)

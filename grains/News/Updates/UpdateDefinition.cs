@@ -107,14 +107,19 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     private static Statement Row(AppliedEvent<Update, UpdateEvent> it)
     {
         var (after, id) = (it.After, it.Id);
+
+        // Only the command that creates the row counts.
+        var source = AnnouncementSources.Of(it);
         return Statement.Of($"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
-              audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material)
+              audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
+              announced_activity, announced_text)
             VALUES ({id}, {it.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
               {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember))}, {JournalJson.Write(after.Said.Topics)},
               {JournalJson.Write(after.Said.Tags)}, {JournalJson.Write(after.Said.Networks)}, {(after.IsForMembers ? "members" : "public")},
               {JournalJson.Write(after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null)))}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
-              {after.Said.Attached}, {(after.Said.Material is { } material ? JournalJson.Write(material) : null)})
+              {after.Said.Attached}, {(after.Said.Material is { } material ? JournalJson.Write(material) : null)},
+              {source?.Activity?.Value}, {source?.Consultation?.Value})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, revision = excluded.revision, dated = excluded.dated, published = excluded.published,
               revised = excluded.revised, withdrawn = excluded.withdrawn, reason_hash = excluded.reason_hash, others = excluded.others,
               topics = excluded.topics, tags = excluded.tags, networks = excluded.networks, audience = excluded.audience,

@@ -4,10 +4,17 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
-internal sealed class UpdateExport(HistoricalStates<Update, UpdateEvent> updates, IEventStore store) : IExported<UpdateView>
+internal sealed class UpdateExport(
+    HistoricalStates<Update, UpdateEvent> updates, IEventStore store, AnnouncementSources sources)
+    : IExported<UpdateView>
 {
     public Task<ExportSlice<UpdateView>> Read(ExportRange range, CancellationToken cancellation) => updates.Slice(
         range, it => it is { State: UpdateState.Published, IsForMembers: false },
-        it => UpdateViews.Of(new(it.Id), new(it.Then, it.Version), Caller.Public, it.Stream, new(store), cancellation),
+        async it =>
+        {
+            var view = await UpdateViews.Of(
+                new(it.Id), new(it.Then, it.Version), Caller.Public, it.Stream, new(store), cancellation);
+            return await sources.AddTo(view, cancellation);
+        },
         it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length), cancellation);
 }

@@ -10,14 +10,18 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>The texts of an update and its revisions. One instance for each activation.</summary>
-internal sealed class UpdateHistory(IJournal<Update, UpdateEvent> journal, UpdateTexts texts, AnnouncementLog log)
+internal sealed class UpdateHistory(
+    IJournal<Update, UpdateEvent> journal, UpdateTexts texts, AnnouncementLog log, AnnouncementSources sources)
     : IScoped
 {
     private const int MostChanges = 50;
 
     /// <summary>The update as a caller may see it.</summary>
-    public Task<UpdateView> View(UpdateId id, Versioned<Update> of, Caller by, CancellationToken cancellation) =>
-        UpdateViews.Of(id, of, by, journal.Stream, ReadableTexts(), cancellation);
+    public async Task<UpdateView> View(UpdateId id, Versioned<Update> of, Caller by, CancellationToken cancellation)
+    {
+        var view = await UpdateViews.Of(id, of, by, journal.Stream, ReadableTexts(), cancellation);
+        return await sources.AddTo(view, cancellation);
+    }
 
     /// <summary>The current texts.</summary>
     public Task<UpdateContent> Content(CancellationToken cancellation) =>

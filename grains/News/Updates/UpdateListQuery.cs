@@ -66,6 +66,12 @@ internal sealed class UpdateListQuery
             RequireCentre(visible == Visibility.Public ? null : by.Organisation);
         }
 
+        if (!filter.NotAnnouncing.IsDefaultOrEmpty)
+        {
+            var activities = string.Join(", ", filter.NotAnnouncing.Select(it => _where.Value(it.Value)));
+            _where.Add($"COALESCE(u.announced_activity NOT IN ({activities}), TRUE)");
+        }
+
         var most = _where.Value((long)limit);
         var pages = Array.ConvertAll(sources, it => $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}");
         var merged = string.Join(" UNION ", pages.Select(it => $"SELECT * FROM ({it}) page"));
@@ -75,7 +81,7 @@ internal sealed class UpdateListQuery
             SELECT u.id AS id, u.version AS version, u.state AS state, u.owner AS owner, u.revision AS revision, u.created AS created, u.published AS published,
               u.revised AS revised, u.withdrawn AS withdrawn, u.others AS others, u.topics AS topics, u.tags AS tags, u.networks AS networks, u.audience AS audience, u.redactions AS redactions,
               u.publish_at AS publish_at, u.imported_from AS imported_from, u.merged_into AS merged_into, u.material AS material, u.picture AS picture, a.body AS attached,
-              v.language AS language, c.title AS title, c.summary AS summary
+              v.language AS language, c.title AS title, c.summary AS summary, {AnnouncementSources.PublicColumns}
             FROM ({(pages is [var only] ? only : $"{merged} ORDER BY dated DESC, id DESC LIMIT {most}")}) u
             LEFT JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
             LEFT JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted

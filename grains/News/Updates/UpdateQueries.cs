@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
-using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
-using NetworkBackend.Consultations;
 using NetworkBackend.Feeds;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
@@ -16,8 +14,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Updates;
 
 [GrainType("update-queries"), StatelessWorker, Reentrant]
-internal sealed class UpdateQueries(
-    IReadModel readModel, AgendaSourcesCopy copy, Selector selector, AnnouncementLog log)
+internal sealed class UpdateQueries(IReadModel readModel, Selector selector, AnnouncementSources sources)
     : Grain, IUpdateQueries
 {
     public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
@@ -35,21 +32,19 @@ internal sealed class UpdateQueries(
         ];
     }
 
-    public async Task<Announced?> Announced(UpdateId update, CancellationToken cancellation)
+    public Task<Announced?> Announced(UpdateId update, CancellationToken cancellation) =>
+        sources.Stored(update, cancellation);
+
+    public async Task<Announced?> AnnouncedTo(
+        Caller by, OrganisationId organisation, UpdateId update, CancellationToken cancellation) =>
+        by.MayReadFor(organisation) ? await sources.KnownTo(organisation, update, cancellation) : null;
+
+    public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
+        ImmutableArray<UpdateId> updates, CancellationToken cancellation)
     {
-        if (await log.ActivityOf(update, cancellation) is { } activity)
-        {
-            return new(activity, null);
-        }
-
-        var submitted = await readModel.Query(
-            $"SELECT c.id AS id, c.kind AS kind FROM response_submission s JOIN consultation_row c ON c.id = s.consultation",
-            row => new Announced(null, new(row.Text("id"))) { Kind = row.Value<JointTextKind>("kind") }, cancellation);
-        return submitted.FirstOrDefault(it => SubmissionAnnouncement.IdFor(it.Consultation!.Value) == update);
+        var announced = await sources.Public(updates, cancellation);
+        return [.. updates.Select(it => announced.GetValueOrDefault(it)?.Activity)];
     }
-
-    public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation) =>
-        [.. updates.Select((await copy.Current(cancellation)).AnnouncedBy)];
 
     public async Task<ImmutableArray<OrganisationId>> Unattended(ImmutableArray<OrganisationId> centres, CancellationToken cancellation)
     {
@@ -91,7 +86,10 @@ internal sealed class UpdateQueries(
             Full: isFull,
             Source: null,
             Imported: source is null ? null : new(new(source), null),
-            MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null);
+            MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null)
+        {
+            Announces = AnnouncementSources.In(row),
+        };
     }
 
     private static ImmutableArray<string> Strings(IRow row, string column) => JournalJson.Read<ImmutableArray<string>>(row.Text(column));

@@ -72,7 +72,11 @@ internal interface IAggregateDefinition<TState, TEvent>
 /// <param name="After">The state after it.</param>
 /// <param name="Version">Its version in the stream.</param>
 /// <param name="At">When it was decided.</param>
-internal sealed record AppliedEvent<TState, TEvent>(string Id, TEvent Change, TState Before, TState After, long Version, DateTimeOffset At);
+internal sealed record AppliedEvent<TState, TEvent>(string Id, TEvent Change, TState Before, TState After, long Version, DateTimeOffset At)
+{
+    /// <summary>The id of its command; null if an organisation gave that.</summary>
+    public string? ServerCommand { get; init; }
+}
 
 /// <summary>Texts that were erased again. What the history reads from them is empty.</summary>
 /// <param name="Id">The id in the grain's key.</param>

@@ -60,6 +60,9 @@ internal sealed record RecordedCommand(string Id, string Stream, string Fingerpr
 internal sealed record RecordedEvent(
     long Position, long Version, string Type, string Payload, string? Person, string? Organisation, string Role, DateTimeOffset At)
 {
+    /// <summary>The id of the command that caused it.</summary>
+    public string? Command { get; init; }
+
     public Authorship Author() => new(
         At, PersonId.TryFrom(Person, out var person) ? person : null, OrganisationId.TryFrom(Organisation, out var organisation) ? organisation : null);
 }

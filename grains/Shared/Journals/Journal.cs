@@ -306,7 +306,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         foreach (var change in changes)
         {
             var next = _definition.With(state, change);
-            AppliedEvent<TState, TEvent> happened = new(_id, change, state, next, ++version, at);
+            AppliedEvent<TState, TEvent> happened = new(_id, change, state, next, ++version, at)
+            {
+                ServerCommand = command.By.Organisation is null ? command.Id : null,
+            };
             var audit = AuditRows.Of(_definition.Concerned(happened), command.By.Organisation?.Value);
             var (payload, taken) = _definition.Texts.Take(EventJson<TEvent>.Write(change));
             texts = taken is null ? texts : texts.Add(taken);

@@ -40,7 +40,10 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
             var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
             var before = _state;
             _state = definition.With(before, change);
-            AppliedEvent<TState, TEvent> happened = new(id, change, before, _state, recorded.Version, recorded.At);
+            AppliedEvent<TState, TEvent> happened = new(id, change, before, _state, recorded.Version, recorded.At)
+            {
+                ServerCommand = recorded.Organisation is null ? recorded.Command : null,
+            };
             return [.. definition.Rows(happened), .. AuditRows.Of(definition.Concerned(happened), recorded.Organisation)];
         }
     }

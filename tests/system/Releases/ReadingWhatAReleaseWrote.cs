@@ -1,3 +1,5 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Storage;
@@ -20,6 +22,7 @@ public class ReadingWhatAReleaseWrote
 
         Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
         await AnswersAsThen(version, data, data.Home);
+        HasTheSourcesOfAnnouncements(data);
         Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
     }
 
@@ -92,5 +95,23 @@ public class ReadingWhatAReleaseWrote
         await using var server = await installation.StartAt(GoldenAnswers.TimeOf(new(version)));
         Same(await GoldenAnswers.Compare(new(version), server, data.OperatorKey));
         Assert.Equal(0, await server.Stop());
+    }
+
+    /// <summary>The id of an announcement follows from its source, which checks what the upgrade has stored.</summary>
+    private static void HasTheSourcesOfAnnouncements(GoldenData data)
+    {
+        var activities = data.Rows("SELECT id FROM activity_row").Select(it => (string)it[0]);
+        var texts = data.Rows("SELECT id FROM consultation_row").Select(it => (string)it[0]);
+        var sources = activities.Select(it => (Id: it, Update: ActivityAnnouncement.IdFor(new(it)).Value))
+            .Concat(texts.Select(it => (Id: it, Update: SubmissionAnnouncement.IdFor(new(it)).Value)))
+            .ToArray();
+        var updates = data.Rows("SELECT id, COALESCE(announced_activity, announced_text, '') FROM update_row");
+
+        Assert.Contains(updates, it => it[1] is not "");
+        foreach (var update in updates)
+        {
+            var source = sources.FirstOrDefault(it => $"{update[0]}".StartsWith(it.Update, StringComparison.Ordinal));
+            Assert.Equal(source.Id ?? "", update[1]);
+        }
     }
 }

@@ -17,11 +17,6 @@ public partial class AreaDirection
         "Pictures uses EntryPictureChanged",
         "Pictures uses FeedChanges",
         "Pictures uses UpdateFeeds",
-
-        // An announcement's id is a digest of what it announces, and stored updates do not name that.
-        "Updates uses AgendaSources",
-        "Updates uses AgendaSourcesCopy",
-        "Updates uses SubmissionAnnouncement",
     ];
 
     private static readonly Type[] types = typeof(GrainServices).Assembly.GetTypes();

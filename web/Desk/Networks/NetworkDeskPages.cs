@@ -95,17 +95,15 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             (last, limit) => grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation));
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
-        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update) ? new UpdateCursor(dated, update) : null;
-        var found = await grains.UpdateQueries.List(request.By, UpdateFilter.Published with { Network = id }, before, PageSize + 1, cancellation);
-        ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
-        var older = found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
-
         var activities = await NetworkPages.ActivitiesOf(grains, id, cancellation);
         var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.At.Site.Now).Reverse();
 
         // An activity that is listed needs no announcement beside it.
-        var announced = await grains.UpdateQueries.AnnouncedActivities([.. news.Select(it => it.Update.Id)], cancellation);
-        news = [.. news.Where((_, number) => coming.All(it => it.Id != announced[number]))];
+        var filter = UpdateFilter.Published with { Network = id, NotAnnouncing = [.. coming.Select(it => it.Id)] };
+        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update) ? new UpdateCursor(dated, update) : null;
+        var found = await grains.UpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
+        ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
+        var older = found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
 
         NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older)
         {

@@ -143,6 +143,11 @@ internal static class AtomFeed
             xml.Add("link", null, ("rel", "via"), ("href", via));
         }
 
+        if (entry.Related is { } related)
+        {
+            xml.Add("link", null, ("rel", "related"), ("href", related));
+        }
+
         foreach (var file in entry.Enclosures)
         {
             var length = file.Length is null ? null : file.LengthOrZero;

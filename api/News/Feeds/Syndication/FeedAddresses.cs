@@ -48,6 +48,9 @@ internal sealed record FeedAddresses(string Site)
     public string Of(UpdateId update, string? language = null) =>
         $"{Site}{new SiteLinks(Prefix).Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
+    /// <summary>The URL of the page that an announcement is about; null for other updates.</summary>
+    public string? OfSource(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).Of(source);
+
     /// <summary>The URL of a centre's or member's page on the site.</summary>
     public string Of(SyndicatedParty party) => Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
 }

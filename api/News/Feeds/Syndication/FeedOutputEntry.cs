@@ -42,6 +42,9 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
 
     public ImmutableArray<Enclosure> Enclosures { get; init; } = [];
 
+    /// <summary>The URL of the activity or joint text that it announces, if any.</summary>
+    public string? Related { get; init; }
+
     /// <summary>The update that it shows, if it is news.</summary>
     public SyndicatedEntry? News { get; init; }
 
@@ -67,6 +70,7 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
             Categories = [.. entry.Topics, .. entry.Tags],
             Figures = entry.Figures(),
             Enclosures = Enclosure.Of(entry, request.Site),
+            Related = addresses.OfSource(entry.Announces),
             News = entry,
         };
     }

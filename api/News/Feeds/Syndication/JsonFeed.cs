@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using NetworkBackend.Activities;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Updates;
+using NetworkBackend.Consultations;
 using NetworkBackend.Feeds.Syndication;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
@@ -56,7 +58,8 @@ internal static class JsonFeed
     private static ItemExtension ExtensionOf(SyndicatedEntry news) => new(
         news.Update, news.Revision, [.. news.Centres.Where(it => !it.IsMember).Select(it => it.Id)], news.Topics,
         news.IsImported ? Origin.Imported : Origin.Native,
-        news.Centres.Any(it => it.IsMember) ? [.. news.Centres.Where(it => it.IsMember).Select(it => it.Id)] : null);
+        news.Centres.Any(it => it.IsMember) ? [.. news.Centres.Where(it => it.IsMember).Select(it => it.Id)] : null,
+        news.Announces?.Activity, news.Announces?.Consultation);
 
     private sealed record Document(
         string Version, string Title, string HomePageUrl, string FeedUrl, string? NextUrl, string Language, ImmutableArray<Hub>? Hubs,
@@ -80,5 +83,6 @@ internal static class JsonFeed
 
     private sealed record ItemExtension(
         UpdateId Update, int Revision, ImmutableArray<OrganisationId> Centres, ImmutableArray<string> Topics, Origin Origin,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Members);
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Members,
+        ActivityId? Activity, ConsultationId? Consultation);
 }

@@ -59,6 +59,7 @@ internal static class RssFeed
             Identity(entry, xml);
             xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.Time(modified) : null);
             Source(news, request, xml);
+            Link("related", entry.Related, type: null, xml);
             xml.Add("dc:language", entry.Language).Add("content:encoded", entry.Html);
         }
         else

@@ -82,6 +82,10 @@ public sealed partial record SyndicatedEntry(
     /// <summary>When it joined the requested feed or selection; null for old imported news, which keeps its dates.</summary>
     [Id(2)]
     public DateTimeOffset? Joined { get; init; }
+
+    /// <summary>The listed activity or the joint text that it announces, if any.</summary>
+    [Id(3)]
+    public Announced? Announces { get; init; }
 }
 
 /// <summary>An update that was removed from a feed.</summary>

@@ -10,8 +10,8 @@ namespace NetworkBackend.Feeds.Syndication;
 /// <summary>Gives entries, tombstones and feeds the names that documents show.</summary>
 internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored) : ISingleton
 {
-    private const string Details = $"""
-        SELECT u.networks AS networks, u.material AS material, {AnnouncementLog.IsAnnouncement} AS announces,
+    private const string Details = """
+        SELECT u.networks AS networks, u.material AS material,
           (SELECT c.profile FROM centre_row c WHERE c.id = u.owner) AS profile
         FROM update_row u WHERE u.id = @p0 AND u.audience = 'public'
         """;
@@ -34,7 +34,8 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         var names = row.Entry.Centres is [var owner] && details.CentreName is { } name
             ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
             : await Names(row.Entry.Centres, cancellation);
-        return new(Of(row, names), details.Networks, details.IsMaterial, details.IsAnnouncement);
+        var isAnnouncement = row.Entry.Announces is not null;
+        return new(Of(row, names), details.Networks, details.IsMaterial, isAnnouncement);
     }
 
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
@@ -152,6 +153,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Returned: body.HasReturned ? body.Joined : null)
         {
             Joined = row.Arrived ?? (Standing.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
+            Announces = entry.Announces,
             Gallery = entry.Gallery,
             Byline = body.Attached.Byline,
             Files = body.Attached.Files,
@@ -162,13 +164,11 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     /// <summary>The part of a profile that centres and networks have in common.</summary>
     private sealed record ProfileName(string Name);
 
-    private sealed record UpdateDetails(
-        ImmutableArray<NetworkId> Networks, bool IsMaterial, bool IsAnnouncement, string? CentreName)
+    private sealed record UpdateDetails(ImmutableArray<NetworkId> Networks, bool IsMaterial, string? CentreName)
     {
         public static UpdateDetails From(IRow row) => new(
             Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
             IsMaterial: row.TextOrNull("material") is not null,
-            IsAnnouncement: row.Bool("announces"),
             CentreName: row.TextOrNull("profile") is { } profile ? JournalJson.Read<ProfileName>(profile).Name : null);
     }
 }

@@ -58,7 +58,9 @@ internal sealed class SyndicationQueries(
         entries.PublicUpdate(update, cancellation);
 
     public async Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
-        await entries.Of(await stored.Below(feed, before, limit, withBodies: true, cancellation), cancellation);
+        await entries.Of(
+            await stored.Below(new(feed, Selection.All, new(before), limit), withBodies: true, cancellation),
+            cancellation);
 
     public async Task<SelectedDocument> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation)
     {

@@ -22,7 +22,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
 
     private const string Query = """
         SELECT e.update_id AS id, e.place AS place, e.stands AS stands, e.seq AS seq, e.gone AS gone, u.published AS published,
-          u.revision AS revision, u.redactions AS redactions,
+          u.revision AS revision, u.redactions AS redactions, u.announced_activity AS activity,
           (SELECT j.at FROM journal j WHERE j.stream = @p1 AND j.version = e.place) AS joined,
           CASE WHEN e.seq > e.place THEN (SELECT j.at FROM journal j WHERE j.stream = @p1 AND j.version = e.seq) END AS changed,
           (SELECT m.id FROM member_row m WHERE m.id = u.owner) AS member,
@@ -99,6 +99,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var joined = isOld ? published.UtcTicks : Math.Max(published.UtcTicks, row.Time("joined").UtcTicks);
         var labels = (row.TextOrNull("labels")?.Split(Separator) ?? []).Chunk(3)
             .ToLookup(it => it[0].StartsWith(UpdateLabels.Former, StringComparison.Ordinal));
+        HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NoActivity, joined)] : [];
         return new(new(row.Text("id")), place, published, joined)
         {
             Labels =
@@ -107,6 +108,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                    where UpdateLabels.IsSelectable(parts[0])
                    let since = isOld ? 0 : long.Parse(parts[2], CultureInfo.InvariantCulture)
                    select new HeldLabel(Shared(new(parts[0], parts[1])), Math.Max(joined, since)),
+                .. ofNews,
             ],
             Former = [.. labels[true].Select(it => Shared(new(it[0][UpdateLabels.Former.Length..], it[1])))],
             Changed = row.TimeOrNull("changed"),

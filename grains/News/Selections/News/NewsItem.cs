@@ -12,6 +12,9 @@ internal sealed record NewsLabel(string Kind, string Value)
 
     /// <summary>The label of every update that a centre stands behind.</summary>
     public static NewsLabel AnyCentre { get; } = new("any-centre", "");
+
+    /// <summary>The label of every update that does not announce an activity.</summary>
+    public static NewsLabel NoActivity { get; } = new("no-activity", "");
 }
 
 /// <summary>A label that an update has.</summary>

@@ -42,6 +42,9 @@ internal sealed class NewsQuery(NewsIndex index, ImmutableArray<Criterion> crite
 
     private static readonly TimeSpan precisionOfSearch = TimeSpan.FromMilliseconds(1);
 
+    public NewsQuery WithoutActivities() =>
+        new(index, criteria.Add(new(NewsLabel.NoActivity.Kind, NewsLabel.NoActivity.Value)), selection, words);
+
     /// <summary>The updates after a cursor, by when they entered the selection, latest first.</summary>
     public async Task<(ImmutableArray<Arrival> Arrivals, UpdateCursor? Next)> Page(UpdateCursor? cursor, int limit, CancellationToken cancellation)
     {

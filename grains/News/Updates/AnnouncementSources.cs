@@ -1,0 +1,103 @@
+using System.Text.RegularExpressions;
+using NetworkBackend.Activities;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Stores and reads which activity or joint text an update announces.</summary>
+internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingleton
+{
+    /// <summary>What anybody may know about the source of the update <c>u</c>, for <see cref="In"/>.</summary>
+    public const string PublicColumns = $"{ListedActivity} AS announced_activity, {JointText}";
+
+    /// <summary>
+    /// The id of an unlisted activity is its secret link. Its announcement is withdrawn in a later transaction, so the
+    /// state of the update is not enough.
+    /// </summary>
+    private const string ListedActivity = """
+        CASE WHEN u.announced_activity IS NOT NULL AND u.withdrawn IS NULL THEN (
+          SELECT al.activity FROM activity_label al
+          WHERE al.activity = u.announced_activity AND COALESCE(al.kind = 'all', FALSE)) END
+        """;
+
+    private const string JointText = """
+        u.announced_text AS announced_text,
+        CASE WHEN u.announced_text IS NOT NULL THEN (
+          SELECT jt.kind FROM consultation_row jt WHERE jt.id = u.announced_text) END AS announced_kind
+        """;
+
+    /// <summary>The source whose command caused an event; null for any other event.</summary>
+    public static Announced? Of(AppliedEvent<Update, UpdateEvent> happened)
+    {
+        var source = AnnouncementLog.SourceOf(happened.ServerCommand);
+        if (ActivityId.TryFrom(source, out var activity))
+        {
+            return new(activity, Consultation: null);
+        }
+
+        return ConsultationId.TryFrom(source, out var text) ? new(Activity: null, text) : null;
+    }
+
+    public static Announced? In(IRow row)
+    {
+        if (row.IdOrNull<ConsultationId>("announced_text") is { } text)
+        {
+            return new(Activity: null, text) { Kind = row.Value<JointTextKind>("announced_kind") };
+        }
+
+        var activity = row.IdOrNull<ActivityId>("announced_activity");
+        return activity is null ? null : new(activity, Consultation: null);
+    }
+
+    /// <summary>Those of the updates whose source anybody may know.</summary>
+    public async Task<Dictionary<UpdateId, Announced>> Public(
+        IEnumerable<UpdateId> updates, CancellationToken cancellation)
+    {
+        string[] ids = [.. updates.Select(it => it.Value).Where(it => DigestId().IsMatch(it))];
+        if (ids.Length == 0)
+        {
+            return [];
+        }
+
+        var rows = await readModel.Query(
+            Statements.In($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
+            row => (Id: new UpdateId(row.Text("id")), Source: In(row)),
+            cancellation);
+        return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
+    }
+
+    public async Task<UpdateView> AddTo(UpdateView view, CancellationToken cancellation)
+    {
+        var sources = await Public([view.Id], cancellation);
+        return view with { Announces = sources.GetValueOrDefault(view.Id) };
+    }
+
+    /// <summary>The source, which is an unlisted activity only for those who organise it or are asked to.</summary>
+    public Task<Announced?> KnownTo(OrganisationId organisation, UpdateId update, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            SELECT {JointText},
+              CASE WHEN u.owner = @p1 OR EXISTS (SELECT 1 FROM activity_label p
+                WHERE p.activity = u.announced_activity AND p.kind = 'any.party' AND p.value = @p1)
+              THEN u.announced_activity ELSE {ListedActivity} END AS announced_activity
+            FROM update_row u WHERE u.id = @p0
+            """;
+        return Read(new(Sql, [update.Value, organisation.Value]), cancellation);
+    }
+
+    /// <summary>The source, also if it is unlisted.</summary>
+    public Task<Announced?> Stored(UpdateId update, CancellationToken cancellation)
+    {
+        const string Sql = $"SELECT announced_activity, {JointText} FROM update_row u WHERE u.id = @p0";
+        return Read(new(Sql, [update.Value]), cancellation);
+    }
+
+    private async Task<Announced?> Read(Statement query, CancellationToken cancellation) =>
+        (await readModel.Query(query, In, cancellation)).SingleOrDefault();
+
+    /// <summary>Every announcement has such an id. Reading or writing other news is spared a query.</summary>
+    [GeneratedRegex("^upd-[0-9a-f]+$")]
+    private static partial Regex DigestId();
+}

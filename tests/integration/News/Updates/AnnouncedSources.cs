@@ -1,0 +1,69 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates;
+
+/// <summary>Makes activities and op-eds, and waits for their announcements.</summary>
+internal static class AnnouncedSources
+{
+    public static readonly (string, string) AnyVersion = ("If-Match", "*");
+
+    public static async Task<(string Id, string Update)> Dinner(
+        RunningGateway on, string owner, string? house = null, string? network = null, string? partner = null)
+    {
+        string[] organisers = partner is null ? [] : [partner];
+        var proposed = await on.Operator.Post("/v1/activities", new
+        {
+            owner, network, organisers, kind = "gathering", title = "Middag for alle", format = "physical",
+            location = new { kind = "house", centre = house ?? owner }, topics = new[] { "hope" },
+            starts = "2099-09-15T17:00", ends = "2099-09-15T19:00", pools = new { physical = new { } },
+        });
+        var id = proposed.IsStatus(201).Text("id");
+        if (partner is not null)
+        {
+            (await on.Operator.Post($"/v1/activities/{id}/organisers/{partner}/accept", null)).IsStatus(200);
+        }
+
+        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, AnyVersion)).IsStatus(200);
+        return (id, await Delivered(on, ActivityAnnouncement.IdFor(new(id)).Value));
+    }
+
+    /// <summary>The lead does not sign, unless it is the signer.</summary>
+    public static async Task<(string Id, string Update)> OpEd(RunningGateway on, string lead, string signer)
+    {
+        var opEd = new
+        {
+            kind = "op-ed", owner = lead, title = "Ettervern", issuer = "Avisa", deadline = "2099-03-01T12:00",
+        };
+        var id = (await on.Operator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
+        var path = $"/v1/consultations/{id}/response";
+        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
+        object[] sections = [new { title = "Frist", text = "Vi ber om fire uker." }];
+        string[] centres = signer == lead ? [] : [signer];
+        (await on.Operator.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
+        (await on.Operator.Post(path, new { lead, centres, quorum, sections })).IsStatus(201);
+        (await on.Operator.Post($"{path}/freeze", null)).IsStatus(200);
+        (await on.Operator.Post($"{path}/signing", null)).IsStatus(200);
+        object[] read = [new { section = 1, hash = (await on.Operator.Get($"{path}/sections/1")).Text("hash") }];
+        if (signer != lead)
+        {
+            (await on.Operator.Put($"{path}/verdicts/{lead}", new { verdict = "abstain", read })).IsStatus(200);
+        }
+
+        (await on.Operator.Put($"{path}/verdicts/{signer}", new { verdict = "sign", read })).IsStatus(200);
+        var submitted = await on.Operator.Post($"{path}/submit", new { format = "markdown", channel = "På trykk" });
+        return (id, await Delivered(on, submitted.IsStatus(201).Text("update")));
+    }
+
+    public static async Task<string> Delivered(RunningGateway on, string update)
+    {
+        await Waiting.Until(async () => (await on.Operator.Get($"/v1/updates/{update}")).Status == 200);
+        return update;
+    }
+
+    public static async Task Unlist(RunningGateway on, string activity, string update)
+    {
+        (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, AnyVersion)).IsStatus(200);
+        await Waiting.Until(async () => (await on.Public.Get($"/v1/updates/{update}")).Status == 410);
+    }
+}

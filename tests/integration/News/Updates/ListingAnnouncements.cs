@@ -1,0 +1,95 @@
+using System.Text;
+using NetworkBackend.Activities;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Networks;
+using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.Updates.AnnouncedSources;
+
+namespace NetworkBackend.Tests.Updates;
+
+/// <summary>Lists of news skip the announcements of activities. Feeds keep them, and name their sources.</summary>
+[Collection("desk")]
+public class ListingAnnouncements(RunningGateway gateway)
+{
+    [Theory, OnDatabases, Trait("Size", "rest")]
+    public Task a_terms_programme_hides_no_story(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    {
+        var network = await SmallNetwork.Start(on);
+        var owner = network.Centre;
+        var title = on.Name("Nytt kjøkken");
+        var story = await on.Operator.Post("/v1/updates", new
+        {
+            owner, publish = true, networks = new[] { network.Id }, topics = new[] { "hope" },
+            texts = new[] { new { language = "nb", title, body = "Velkommen." } },
+        });
+        var year = story.IsStatus(201).Text("published")[..4];
+        var dinners = await Task.WhenAll(Enumerable.Range(0, 21).Select(_ => Dinner(on, owner, network: network.Id)));
+        using var reader = await Visitor.For(on, owner);
+        string[] pages =
+        [
+            "/", "/nyheter", "/nyheter?tema=hope", $"/nyheter?ar={year}", $"/nyheter?senter={owner}",
+            $"/nyheter?nettverk={network.Id}", $"/sentre/{owner}", $"/nettverk/{network.Id}",
+            $"/desk/{owner}/nettverk/{network.Id}", $"/desk/{owner}/saker",
+        ];
+
+        foreach (var page in pages)
+        {
+            await reader.Open(page);
+            Assert.True(reader.Text.Contains(title, StringComparison.Ordinal), page);
+            Assert.All(dinners, it => Assert.Null(reader.Page.QuerySelector($"a[href*='{it.Update}']")));
+        }
+
+        await reader.Open($"/nyheter?senter={owner}");
+        Assert.Null(reader.Page.QuerySelector("a[rel=next]"));
+        Assert.Equal(22, (await on.Public.Get($"/v1/feeds/centres/{owner}?limit=50")).Items.Count());
+    });
+
+    [Theory, OnDatabases]
+    public Task outputs_name_an_activity_only_while_it_is_listed(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            var owner = await on.Centre();
+            var (activity, update) = await Dinner(on, owner);
+            var outputs = Outputs(owner, update);
+            Assert.Equal(activity, (await on.Public.Get($"/v1/updates/{update}")).Text("activity"));
+            Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
+
+            await Unlist(on, activity, update);
+            Assert.Empty(await Naming(activity, on.Public, outputs));
+            Assert.Empty(await Naming(activity, on.Operator, outputs));
+
+            (await on.Operator.Patch($"/v1/activities/{activity}", new { listed = true }, AnyVersion)).IsStatus(200);
+            outputs = Outputs(owner, await Delivered(on, ActivityAnnouncement.IdFor(new(activity), 1).Value));
+            Assert.Equal(outputs, await Naming(activity, on.Public, outputs));
+        });
+
+    [Theory, OnDatabases]
+    public Task outputs_name_a_joint_text_and_the_news_page_keeps_it(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            var owner = await on.Centre();
+            var (text, update) = await OpEd(on, owner, signer: owner);
+
+            Assert.Equal(text, (await on.Public.Get($"/v1/updates/{update}")).Text("consultation"));
+            Assert.Equal(Outputs(owner, update), await Naming(text, on.Public, Outputs(owner, update)));
+            using var reader = await Visitor.For(on, owner);
+            await reader.Open($"/nyheter?senter={owner}");
+            await reader.Follow("Kronikk: Ettervern");
+            Assert.Contains("fire uker", reader.Text, StringComparison.Ordinal);
+        });
+
+    private static string[] Outputs(string owner, string update) =>
+    [
+        $"/v1/updates/{update}", $"/v1/updates?owner={owner}", $"/v1/feeds/centres/{owner}", "/v1/wall",
+        $"/feeds/centres/{owner}.atom", $"/feeds/centres/{owner}.rss", $"/feeds/centres/{owner}.json",
+        $"/v1/feeds/all?centre={owner}", $"/feeds/all.json?centre={owner}",
+    ];
+
+    private static async Task<string[]> Naming(string source, Client reader, string[] outputs)
+    {
+        var replies = await Task.WhenAll(outputs.Select(it => reader.Get(it)));
+        var bodies = Array.ConvertAll(replies, it => Encoding.UTF8.GetString(it.Body));
+        return [.. outputs.Where((_, index) => bodies[index].Contains(source, StringComparison.Ordinal))];
+    }
+}
