@@ -21,7 +21,7 @@ internal sealed record ProgramPurpose(
         new("nettsted", words => words.ToSendPosts, "mirror", "updates.write", "updates.publish", "pictures.write", "files.write"),
         new("endringer", words => words.ToHearOfChanges, "webhooks", "webhooks.read", "webhooks.write"),
         new(
-            "aktiviteter", words => words.ToKeepActivities, "activities",
+            "aktiviteter", words => $"{words.ToKeepActivities} ({words.AlsoCoversNews})", "activities",
             "activities.write", "updates.publish", "pictures.write"),
         offerings,
         new("pamelding", words => words.ToRegisterPeople, "activities", "registrations.write"),

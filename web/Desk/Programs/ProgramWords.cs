@@ -36,6 +36,10 @@ internal static class ProgramWords
             "Legge inn og endre aktiviteter",
             "Leggje inn og endre aktivitetar",
             "Add and change activities"];
+        public string AlsoCoversNews => words[
+            "kan også lese utkast, og publisere og slette saker",
+            "kan òg lese utkast, og publisere og slette saker",
+            "can also read drafts, and publish and erase updates"];
         public string ToKeepOfferings => words[
             "Legge inn og endre faste tilbud",
             "Leggje inn og endre faste tilbod",
