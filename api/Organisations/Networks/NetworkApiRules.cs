@@ -27,8 +27,9 @@ internal static class NetworkApiRules
         """);
 
     public static ApiRule Rejections => new([NetworkOperations.ListMemberships, NetworkOperations.GetMembership], """
-        An application or invitation that ended without a membership has the state `left`. Only the organisation itself,
-        the network's coordinators and operators see it.
+        Only the organisation itself, the network's coordinators and operators see an application or invitation. One
+        that ended without a membership has the state `left`. Everybody else sees a former member as `left`, with its
+        last role, until it is accepted again.
         """);
 
     public static ApiRule Leaving => new([NetworkOperations.LeaveNetwork], """

@@ -18,7 +18,9 @@ internal static class NetworkOperations
     public static Operation GetNetworkReport { get; } = Operation.Read(
         "getNetworkReport", "Returns a network's report: its members over time, and its updates, activities and responses.") with { Cost = RequestCosts.Page };
     public static Operation ListMemberships { get; } = Operation.Read(
-        "listMemberships", "Lists a network's memberships, including invitations and former members.") with { Cost = RequestCosts.Page };
+        "listMemberships",
+        "Lists a network's present and former members, and the invitations and applications that you may see.")
+        with { Cost = RequestCosts.Page };
     public static Operation GetMembership { get; } = Operation.Read("getMembership", "Returns an organisation's membership of a network, also a former one.");
     public static Operation InviteMember { get; } = Operation.Write(
         "inviteMember", "Invites an organisation to a network.", "memberships.write", 201).For(leadersOfCoordinator);

@@ -137,9 +137,9 @@ internal sealed record Membership
         _ => this,
     };
 
-    /// <summary>A former member whose new application came to nothing is shown as it was when it left.</summary>
-    public Membership WithoutRejection() => State == MembershipState.Left && Periods is [.., var (since, until)]
-        ? this with { Role = TookPartAs!, Since = since, Until = until }
+    /// <summary>A former member is shown as it was when it left, until it is accepted again.</summary>
+    public Membership ForOutsiders() => State != MembershipState.Active && Periods is [.., var (since, until)]
+        ? this with { State = MembershipState.Left, Role = TookPartAs!, Since = since, Until = until }
         : this;
 
     public MembershipView View(NetworkId network, OrganisationId member, long version) => new(network, member, version, Role, State, Since, Until);

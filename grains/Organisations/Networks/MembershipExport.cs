@@ -6,6 +6,7 @@ internal sealed class MembershipExport(HistoricalStates<Membership, MembershipEv
 {
     public Task<ExportSlice<MembershipView>> Read(ExportRange range, CancellationToken cancellation) => memberships.Slice(
         range, it => it.TookPartAs is not null,
-        it => it.Id.Split('/') is [var network, var member] ? it.Then.View(new(network), new(member), it.Version)
+        it => it.Id.Split('/') is [var network, var member]
+            ? it.Then.ForOutsiders().View(new(network), new(member), it.Version)
             : throw new InvalidOperationException($"no membership is called {it.Id}"), cancellation);
 }

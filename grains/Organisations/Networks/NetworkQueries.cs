@@ -27,8 +27,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
 
     public Task<ImmutableArray<MembershipView>> Members(NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation)
     {
-        Conditions where = new(("state =", filter.State?.Word()), ("role =", filter.Role), ("member >", after));
-        return Memberships(filter.SeenBy ?? Caller.System, network, where, limit, cancellation);
+        Conditions where = new(("member >", after));
+        return Memberships(network, filter, where, limit, cancellation);
     }
 
     public Task<Outcome<MembershipView>> Membership(
@@ -38,7 +38,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public async Task<Outcome<MembershipView>> MembershipSeenBy(
         Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation)
     {
-        var found = await Memberships(by, network, new Conditions(("member =", member.Value)), limit: 1, cancellation);
+        MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
+        var found = await Memberships(network, any, new(("member =", member.Value)), limit: 1, cancellation);
         return found is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
@@ -158,14 +159,20 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         cancellation);
 
     private async Task<ImmutableArray<MembershipView>> Memberships(
-        Caller by, NetworkId network, Conditions where, int limit, CancellationToken cancellation)
+        NetworkId network, MembershipFilter filter, Conditions where, int limit, CancellationToken cancellation)
     {
+        var by = filter.SeenBy ?? Caller.System;
         var own = by.Role >= Role.Reader ? by.Organisation : null;
         var seesAll = by.IsOperator || (own is not null && await Coordinates(network, own.Value, cancellation));
         where.When("network =", network.Value);
-        if (!seesAll)
+        if (seesAll || filter.State == MembershipState.Active)
         {
-            where.Add($"(state <> 'left' OR took_part OR member = {where.Value(own?.Value ?? "")})");
+            where.When("state =", filter.State?.Word());
+            where.When("role =", filter.Role);
+        }
+        else
+        {
+            FilterForOutsider(where, filter, own);
         }
 
         var query = where.Of($"""
@@ -178,8 +185,22 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         {
             OrganisationId member = new(row.Text("member"));
             var membership = JournalJson.Read<Membership>(row.Text("membership"));
-            var shown = seesAll || member == own ? membership : membership.WithoutRejection();
+            var shown = seesAll || member == own ? membership : membership.ForOutsiders();
             return shown.View(network, member, row.Long("version"));
+        }
+    }
+
+    /// <summary>Filters by the state and role that are shown. The stored ones would give an application away.</summary>
+    private static void FilterForOutsider(Conditions where, MembershipFilter filter, OrganisationId? own)
+    {
+        var isShownAsStored = $"state = 'active' OR member = {where.Value(own?.Value ?? "")}";
+        where.Add($"({isShownAsStored} OR took_part)");
+        where.When($"CASE WHEN {isShownAsStored} THEN state ELSE 'left' END =", filter.State?.Word());
+        if (filter.Role is { } role)
+        {
+            var formerRole = where.Value($"%\"tookPartAs\":\"{role}\"%");
+            where.Add(
+                $"CASE WHEN {isShownAsStored} THEN role = {where.Value(role)} ELSE membership LIKE {formerRole} END");
         }
     }
 

@@ -61,6 +61,11 @@ internal static partial class GoldenAnswers
             using var client = Client(server, key, audience);
             foreach (var (address, golden) in JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!.AsObject())
             {
+                if (audience == Public && address.StartsWith("/v1/networks/", StringComparison.Ordinal))
+                {
+                    RemovePendingMemberships(golden);
+                }
+
                 differences.AddRange(Differences.Of($"{audience}: {address}", WithoutErasedTags(golden), await Ask(client, address), changing));
             }
         }
@@ -82,6 +87,15 @@ internal static partial class GoldenAnswers
         }
 
         return answer;
+    }
+
+    /// <summary>Releases before 0.8.0 showed applications and invitations to everybody.</summary>
+    private static void RemovePendingMemberships(JsonNode? answer)
+    {
+        if (answer?["body"]?["items"] is JsonArray items)
+        {
+            items.RemoveAll(it => (string?)it!["state"] is "applied" or "invited");
+        }
     }
 
     private static HttpClient Client(Server server, string key, string audience)

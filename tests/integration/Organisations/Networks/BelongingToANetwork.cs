@@ -84,6 +84,44 @@ public class BelongingToANetwork(RunningGateway gateway)
         }
     }
 
+    [Theory, InlineData("applications", "applied"), InlineData("invitations", "invited")]
+    public async Task a_pending_membership_is_shown_only_to_its_two_sides(string requests, string state)
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var member = await gateway.Member();
+        (await gateway.Operator.Post($"{network.Path}/{requests}", new { member })).IsStatus(201);
+
+        foreach (var client in new[] { await gateway.KeyFor(member, "reader"), network.Coordinator })
+        {
+            Assert.Single((await client.Get($"{network.Path}/members?state={state}&role=member")).Items);
+        }
+
+        foreach (var client in new[] { gateway.Public, network.Municipality })
+        {
+            (await client.Get($"{network.Path}/members/{member}")).IsProblem(404, "membership.not_found");
+            Assert.Empty((await client.Get($"{network.Path}/members?state={state}")).Items);
+            Assert.Empty((await client.Get($"{network.Path}/members?state=left")).Items);
+            Assert.Single((await client.Get($"{network.Path}/members?role=member")).Items);
+        }
+    }
+
+    [Fact]
+    public async Task a_former_member_that_applies_again_is_still_shown_as_left()
+    {
+        var network = await SmallNetwork.Start(gateway);
+        var members = $"{network.Path}/members";
+        (await gateway.Operator.Post($"{members}/{network.Member}/leave", null)).IsStatus(200);
+        var before = await gateway.Public.Get(members);
+
+        var application = new { member = network.Member, role = "observer" };
+        (await gateway.Operator.Post($"{network.Path}/applications", application)).IsStatus(201);
+
+        Assert.Equal(before.Body, (await gateway.Public.Get(members)).Body);
+        Assert.Single((await gateway.Public.Get($"{members}?state=left&role=member")).Items);
+        Assert.Empty((await gateway.Public.Get($"{members}?state=applied")).Items);
+        Assert.Empty((await gateway.Public.Get($"{members}?role=observer")).Items);
+    }
+
     [Fact]
     public async Task refuses_a_centre_the_name_of_a_member_or_a_network()
     {

@@ -107,6 +107,7 @@ public class NamingOthers(RunningGateway gateway)
         }
 
         await new BelongingToANetwork(other).shows_a_rejected_application_only_to_its_two_sides();
+        await new BelongingToANetwork(other).a_former_member_that_applies_again_is_still_shown_as_left();
         await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
         await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
     });

@@ -109,7 +109,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
         await Sync(network, (centre, "coordinator", null), (member, "member", null));
         await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = guest });
         async Task<string> Of(string query) =>
-            string.Join(' ', (await gateway.Public.Get($"/v1/networks/{network}/members?{query}")).Items.Select(it => it.GetProperty("member").GetString()));
+            string.Join(' ', (await gateway.Operator.Get($"/v1/networks/{network}/members?{query}")).Items.Select(it => it.GetProperty("member").GetString()));
 
         Assert.Equal($"{centre} {member}", await Of("state=active"));
         Assert.Equal(guest, await Of("state=invited"));

@@ -134,7 +134,7 @@ public class SynchronisingMembers(RunningGateway gateway)
 
     private static IEnumerable<string> Paths(Reply problem) => problem.Json.GetProperty("errors").EnumerateObject().Select(it => it.Name);
 
-    private async Task<JsonElement[]> Members(string network) => [.. (await gateway.Public.Get($"/v1/networks/{network}/members?limit=100")).Items];
+    private async Task<JsonElement[]> Members(string network) => [.. (await gateway.Operator.Get($"/v1/networks/{network}/members?limit=100")).Items];
 
     private async Task<(string Network, Client Leader, string Centre)> Coordinated()
     {
