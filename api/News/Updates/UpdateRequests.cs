@@ -126,6 +126,10 @@ internal sealed record UpdatePatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 
+    /// <summary>Centres and members to invite once more. The text must have changed since they said no.</summary>
+    [MaxLength(200), Distinct]
+    public ImmutableArray<OrganisationId>? AskAgain { get; init; }
+
     /// <summary>Who can read the published update. It cannot change after the publication, or after another centre was invited.</summary>
     [OneOf("public", "members")]
     public string? Audience { get; init; }
@@ -191,6 +195,7 @@ internal sealed record UpdatePatch : IMergePatch
     {
         Kind = KindOf(NewContent is true),
         InviteMembers = InviteMembers ?? [],
+        AskAgain = AskAgain ?? [],
         Files = Files,
         Pictures = Pictures is { } pictures ? [.. pictures.Select(it => it.ToPicture())] : null,
         Byline = Byline,

@@ -100,6 +100,9 @@ public sealed record UpdateChange : UpdateFields
     /// <summary>All languages: those that you leave out are removed.</summary>
     public IReadOnlyList<UpdateText>? Texts { get; init; }
 
+    /// <summary>Organisations that said no to an earlier text, to invite once more.</summary>
+    public IReadOnlyList<string>? AskAgain { get; init; }
+
     /// <inheritdoc cref="TextChange.NewContent"/>
     public bool? NewContent { get; init; }
 

@@ -202,6 +202,8 @@ export interface NewUpdate extends UpdateFields {
 export interface UpdateChange extends UpdateFields {
   /** All languages: those that you leave out are removed. */
   texts?: UpdateText[];
+  /** Organisations that said no to an earlier text, to invite once more. */
+  askAgain?: string[];
   newContent?: boolean;
   /** Erases permanently what only earlier revisions have. */
   eraseEarlier?: boolean;

@@ -98,6 +98,10 @@ public sealed partial record UpdateChange(
     [Id(32)]
     public string? Byline { get; init; }
 
+    /// <summary>Centres and members that said no to an earlier text, to invite once more.</summary>
+    [Id(40)]
+    public ImmutableArray<OrganisationId> AskAgain { get; init; } = [];
+
     /// <summary>All files.</summary>
     [Id(0)]
     public ImmutableArray<FileId>? Files { get; init; }

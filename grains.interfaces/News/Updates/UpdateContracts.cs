@@ -102,6 +102,10 @@ public sealed partial record UpdateView(
     /// <summary>The listed activity or the joint text that it announces, if any.</summary>
     [Id(10)]
     public Announced? Announces { get; init; }
+
+    /// <summary>Those whom the owner can ask again. Only for the owner; empty in lists.</summary>
+    [Id(11)]
+    public ImmutableArray<OrganisationId> DeclinedEarlierText { get; init; } = [];
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

@@ -52,7 +52,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         {
             // Staff would take an announcement for its source. A search still finds the headline of a joint text.
             where.Add(Conditions.Residual("u.announced_activity IS NULL"));
-            where.Add(wanted.IsEmpty ? Conditions.Residual("u.announced_text IS NULL") : null);
+            where.Add(wanted.IsEmpty ? Conditions.Residual("u.announced_text IS NULL OR u.state = 'deleted'") : null);
         }
 
         if (!wanted.IsEmpty)

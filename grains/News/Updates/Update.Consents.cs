@@ -24,6 +24,9 @@ internal sealed partial record Update
     /// <summary>The centres whose answers the owner has not read.</summary>
     public ImmutableArray<OrganisationId> Answered { get; init; } = [];
 
+    /// <summary>The centres that said no, or took their name away, before the text last changed.</summary>
+    public ImmutableArray<OrganisationId> DeclinedEarlierText { get; init; } = [];
+
     /// <summary>What centres wrote with their last answer.</summary>
     public ImmutableArray<AnswerComment> Comments { get; init; } = [];
 
@@ -97,6 +100,21 @@ internal sealed partial record Update
         _ => [],
     };
 
+    /// <summary>Invites those who said no once more. A no holds for as long as the text is the same.</summary>
+    public Decision<UpdateEvent> AskAgain(UpdateViewer who, ImmutableArray<OrganisationId> organisations)
+    {
+        ImmutableArray<OrganisationId> asked = [.. organisations.Except(Others.Parties)];
+        var members = asked.RemoveRange(Others.Where(it => !it.IsMember).Select(it => it.Id));
+        return ForOwner(who) switch
+        {
+            { } refusal => refusal,
+            _ when asked.IsEmpty => Decision.AlreadySo,
+            _ when IsPublicSoon && !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ when asked.Except(DeclinedEarlierText).Any() => UpdateRefusals.CannotAskAgain,
+            _ => Invitations(asked.RemoveRange(members), members).ToImmutableArray(),
+        };
+    }
+
     public Decision<UpdateEvent> TakeBack(UpdateViewer who, OrganisationId centre) =>
         (ForOwner(who), State, Others.Of(centre)) switch
         {
@@ -140,6 +158,7 @@ internal sealed partial record Update
         return now with
         {
             LastChange = now.Writings,
+            DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.Parties)],
             LastNewContent = isNew ? now.Writings : LastNewContent,
             Unconfirmed =
             [
@@ -156,6 +175,7 @@ internal sealed partial record Update
     private Update With(ConsentGiven it) => this with
     {
         Others = Others.Answer(it.Centre, it.Consent),
+        DeclinedEarlierText = DeclinedEarlierText.Remove(it.Centre),
         Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != it.Centre), .. OutdatedSince(it)],
         Answered = it.IsNews is true && !Answered.Contains(it.Centre) ? Answered.Add(it.Centre) : Answered,
         Comments = [.. Comments.Where(other => other.Centre != it.Centre), .. it.CommentHash is { } hash ? new AnswerComment[] { new(it.Centre, hash) } : []],

@@ -65,7 +65,8 @@ internal sealed partial record Update
     /// <summary>Gives a withdrawn update another reason. The time stays.</summary>
     public Decision<UpdateEvent> CorrectReason(UpdateViewer who, string reason, string reasonHash) =>
         (ForOwner(who) ?? CommandTextFields.WithdrawalReason.Check(reason)) is { } refusal ? refusal
-        : reasonHash == ReasonHash || string.IsNullOrWhiteSpace(reason) ? Decision.AlreadySo
+        : string.IsNullOrWhiteSpace(reason) ? UpdateRefusals.NoReason
+        : reasonHash == ReasonHash ? Decision.AlreadySo
         : new UpdateWithdrawn(reasonHash, Withdrawn!.Value);
 
     /// <summary>

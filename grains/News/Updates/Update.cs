@@ -311,6 +311,8 @@ internal sealed partial record Update
         {
             State = State == UpdateState.Draft ? UpdateState.Inviting : State,
             Others = Others.Invite(it.Centres, it.AreMembers is true),
+            DeclinedEarlierText = DeclinedEarlierText.RemoveRange(it.Centres),
+            Answered = Answered.RemoveRange(it.Centres),
         },
         ConsentGiven it => With(it),
         InvitationTakenBack it => With(it),

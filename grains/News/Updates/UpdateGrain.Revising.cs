@@ -99,7 +99,7 @@ internal sealed partial class UpdateGrain
             : new([.. stored, reason], [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]);
 
         var isOld = false;
-        var invited = change.Invite ?? [];
+        var invited = change.AskAgain.AddRange(change.Invite ?? []);
         var closed = await GrainFactory.ClosedAmong(change.Then is null && !isMirrored ? invited : invited.Add(before.Owner), command.By, cancellation);
         var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.Picture, change.PictureAlt));
         var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
@@ -131,6 +131,7 @@ internal sealed partial class UpdateGrain
                 : update.Revise(who, change, UpdateTexts.Changed(update.Said, change, attached, pictured), content, facts, Clock.Now(), erased)
                     .Unless(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
                     .Unless(UpdateContentFields.All.Check(content, now))
+                    .Then(events => update.With(events).AskAgain(who, change.AskAgain))
                     .Then(events => update.With(events).Advance(who, change.Then, facts, Clock.Now()))
                     .UnlessClosed(closed, update.Joining);
             return alt.AddTo(decision, Clock.Now());

@@ -52,6 +52,9 @@ internal static class UpdateRefusals
         RefusalKind.Conflict, "consent.new_content", "The update has got new content since the version that you answer to. Read it, and answer again.");
     public static Refusal HasAnswered { get; } = new(
         RefusalKind.Conflict, "consent.answered", "The centre has answered the invitation, so it cannot be taken back. Only the centre changes its answer.");
+    public static Refusal CannotAskAgain { get; } = new(
+        RefusalKind.Conflict, "consent.cannot_ask_again",
+        "`askAgain` takes only organisations that said no to an earlier text. Change the text first.");
     public static Refusal IsWithdrawn { get; } = new(
         RefusalKind.Conflict, "update.is_withdrawn", "A withdrawn update cannot be changed. Write a new one.");
     public static Refusal IsMerged { get; } = new(

@@ -37,6 +37,7 @@ internal static class UpdateViews
         {
             Unconfirmed = isFull ? it.Unconfirmed : [],
             Removals = isFull && by.MayReadFor(it.Owner) ? await Removals(it, stream, texts, cancellation) : [],
+            DeclinedEarlierText = isFull && by.MayReadFor(it.Owner) ? it.DeclinedEarlierText : [],
             Unread = isFull ? it.Unread : [],
             Answered = by.MayReadFor(it.Owner) && isFull ? it.Answered : [],
         };

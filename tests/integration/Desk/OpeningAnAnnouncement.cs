@@ -1,20 +1,18 @@
-using NetworkBackend.Activities;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Storage;
+using static NetworkBackend.Tests.Updates.AnnouncedSources;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>Staff cannot take an announcement for its activity.</summary>
+/// <summary>Staff cannot take an announcement for its source.</summary>
 [Collection("desk")]
 public class OpeningAnAnnouncement(RunningGateway gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-
     [Theory, OnDatabases]
     public Task leads_to_the_activity_and_can_erase(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
     {
         var owner = await on.Centre();
-        var (activity, update) = await Announce(on, owner, house: owner);
+        var (activity, update) = await Dinner(on, owner);
         using var kari = await Visitor.For(on, owner);
         foreach (var list in new[] { "", "?sok=middag", "?vis=publisert" })
         {
@@ -33,6 +31,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
         Assert.Contains("Dette avlyser ikke aktiviteten", kari.Text, StringComparison.Ordinal);
         await kari.Press("Slett for godt");
 
+        Assert.Contains("Aktiviteten og siden dens er som før", kari.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Middag", $"{(await on.Operator.Get($"/v1/updates/{update}")).Json}", StringComparison.Ordinal);
         Assert.Equal("confirmed", (await on.Public.Get($"/v1/activities/{activity}")).Text("state"));
     });
@@ -42,9 +41,8 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var other = await gateway.Centre();
-        var (activity, update) = await Announce(gateway, owner, house: owner);
-        (await gateway.Operator.Patch($"/v1/activities/{activity}", new { listed = false }, anyVersion)).IsStatus(200);
-        await Tests.Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{update}")).Status == 410);
+        var (activity, update) = await Dinner(gateway, owner);
+        await Unlist(gateway, activity, update);
         using var kari = await Visitor.For(gateway, owner);
         using var ola = await Visitor.For(gateway, other);
 
@@ -60,28 +58,68 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     public async Task shows_each_new_name_of_a_centre_that_only_lends_its_house()
     {
         var house = await gateway.Centre();
-        var (_, update) = await Announce(gateway, await gateway.Centre(), house);
+        var (_, update) = await Dinner(gateway, await gateway.Centre(), house);
         foreach (var name in new[] { "Lånehuset", "Nabohuset", "Lånehuset" })
         {
-            (await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, anyVersion)).IsStatus(200);
+            (await gateway.Operator.Patch($"/v1/centres/{house}", new { name }, AnyVersion)).IsStatus(200);
             var shown = await gateway.Public.Get($"/v1/updates/{update}");
             var body = shown.Json.GetProperty("texts")[0].GetProperty("body").GetString();
             Assert.Contains($"Sted: {name}.", body, StringComparison.Ordinal);
         }
     }
 
-    private static async Task<(string Activity, string Update)> Announce(RunningGateway on, string owner, string house)
+    [Fact]
+    public async Task a_co_organiser_is_led_to_an_unlisted_activity_until_it_leaves()
     {
-        var proposed = await on.Operator.Post("/v1/activities", new
-        {
-            owner, kind = "gathering", title = "Middag for alle", format = "physical",
-            location = new { kind = "house", centre = house },
-            starts = "2099-09-15T17:00", ends = "2099-09-15T19:00", pools = new { physical = new { } },
-        });
-        var id = proposed.IsStatus(201).Text("id");
-        (await on.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
-        var update = ActivityAnnouncement.IdFor(new(id)).Value;
-        await Tests.Waiting.Until(async () => (await on.Public.Get($"/v1/updates/{update}")).Status == 200);
-        return (id, update);
+        var partner = await gateway.Centre();
+        var (activity, update) = await Dinner(gateway, await gateway.Centre(), partner: partner);
+        using var ola = await Visitor.For(gateway, partner);
+        var page = $"/desk/{partner}/saker/{update}";
+        await ola.Open(page);
+        Assert.DoesNotContain("Ta bort navnet", ola.Text, StringComparison.Ordinal);
+
+        await Unlist(gateway, activity, update);
+        await ola.Open(page);
+        await ola.Follow("Gå til aktiviteten");
+        Assert.Equal($"/desk/{partner}/aktiviteter/{activity}", ola.Address);
+
+        (await gateway.Operator.Post($"/v1/activities/{activity}/organisers/{partner}/leave", null)).IsStatus(200);
+        await ola.Open(page);
+        Assert.DoesNotContain(activity, ola.Page.Body!.OuterHtml, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task erasing_the_news_about_an_op_ed_says_that_the_text_stays()
+    {
+        var lead = await gateway.Centre();
+        var (text, update) = await OpEd(gateway, lead, signer: lead);
+        using var kari = await Visitor.For(gateway, lead);
+        await kari.Follow("Saker");
+        Assert.DoesNotContain("Ettervern", kari.Text, StringComparison.Ordinal);
+        await kari.Open($"/desk/{lead}/saker/{update}/fjern");
+        Assert.Equal($"/desk/{lead}/svar/{text}", kari.Address);
+        await kari.Open($"/desk/{lead}/saker?sok=ettervern");
+        await kari.Follow("Kronikk: Ettervern");
+
+        await kari.Press("Slett for godt");
+
+        Assert.Contains("Selve teksten står fortsatt", kari.Text, StringComparison.Ordinal);
+        Assert.Empty((await gateway.Public.Get($"/v1/feeds/centres/{lead}")).Items);
+        await kari.Open($"/horingssvar/{text}");
+        Assert.Contains("fire uker", kari.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task the_owner_publishes_a_draft_announcement()
+    {
+        var lead = await gateway.Centre();
+        var (_, update) = await OpEd(gateway, lead, signer: await gateway.Member());
+        using var kari = await Visitor.For(gateway, lead);
+        await kari.Follow("Kronikk: Ettervern");
+
+        await kari.Press("Publiser nyheten");
+
+        (await gateway.Public.Get($"/v1/updates/{update}")).IsStatus(200);
+        Assert.DoesNotContain("Publiser nyheten", kari.Text, StringComparison.Ordinal);
     }
 }

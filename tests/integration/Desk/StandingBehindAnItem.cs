@@ -46,6 +46,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
         Assert.Contains("gode", added, StringComparison.Ordinal);
         Assert.Contains("sier vi", added, StringComparison.Ordinal);
         await it.Asked.Press("Ta bort navnet vårt");
+        Assert.Contains("Navnet deres står ikke lenger på saken", it.Asked.Text, StringComparison.Ordinal);
         Assert.Equal([it.Owner], await it.Names());
         await it.Asked.Open($"/desk/{it.Other}");
         Assert.Contains("Ingenting venter", it.Asked.Text, StringComparison.Ordinal);
@@ -56,6 +57,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     {
         using var it = await Written("Publiser");
         await it.Asked.Open($"/desk/{it.Other}");
+        await it.Asked.Follow("Les og svar");
         await it.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
 
         await it.Asked.Press("Ja, vi står bak");
@@ -71,6 +73,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     {
         using var it = await Written("Lagre uten å publisere");
         await it.Asked.Open($"/desk/{it.Other}");
+        await it.Asked.Follow("Les og svar");
         await it.Asked.Press("Ja, vi står bak");
         await it.Writer.Press("Publiser", ("tekst-nb", Opposite));
         await it.Writer.Press("Publiser", ("endring", "nytt"));
@@ -104,6 +107,41 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await it.Writer.Open(it.Item);
         Assert.DoesNotContain(words, it.Writer.Text, StringComparison.Ordinal);
         Assert.Contains("sa nei", it.Writer.Text, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("Publiser", "allerede publisert"), InlineData("Lagre uten å publisere", "ikke publisert ennå")]
+    public async Task an_invitation_has_the_publication_then_the_text_then_the_buttons(string button, string state)
+    {
+        using var it = await Written(button);
+        await it.Asked.Open($"/desk/{it.Other}");
+        Assert.DoesNotContain("Ja, vi står bak", it.Asked.Text, StringComparison.Ordinal);
+
+        await it.Asked.Follow("Les og svar");
+
+        Assert.Matches($"(?s){state}.*{Same}.*Ja, vi står bak", it.Asked.Text);
+    }
+
+    [Fact]
+    public async Task a_centre_that_said_no_can_be_asked_about_a_changed_text()
+    {
+        using var it = await Written("Publiser");
+        await it.Asked.Open($"/desk/{it.Other}");
+        await it.Asked.Follow("Les og svar");
+        await it.Asked.Press("Nei", ("ord", "Nevn de pårørende."));
+        await it.Writer.Open(it.Item);
+        Assert.DoesNotContain("Spør igjen", it.Writer.Text, StringComparison.Ordinal);
+        var path = $"/v1/updates/{it.Item.Split('/')[^1]}";
+        var early = await gateway.Operator.Patch(path, new { askAgain = new[] { it.Other } }, ("If-Match", "*"));
+        early.IsProblem(409, "consent.cannot_ask_again");
+
+        await it.Writer.Press("Lagre endringen", ("tekst-nb", $"{Same} Husk de pårørende."));
+        await it.Writer.Press("Spør igjen");
+
+        Assert.Equal([it.Owner], await it.Names());
+        await it.Asked.Open($"/desk/{it.Other}");
+        await it.Asked.Follow("Les og svar");
+        await it.Asked.Press("Ja, vi står bak");
+        Assert.Equal([it.Owner, it.Other], await it.Names());
     }
 
     [Fact]
@@ -152,6 +190,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     {
         var it = await Written("Publiser");
         await it.Asked.Open($"/desk/{it.Other}");
+        await it.Asked.Follow("Les og svar");
         await it.Asked.Press("Ja, vi står bak");
         await it.Writer.Open(it.Item);
         return it;

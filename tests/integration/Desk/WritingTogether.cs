@@ -21,6 +21,7 @@ public class WritingTogether(RunningGateway gateway)
         Assert.Contains("Saken er publisert", writer.Text, StringComparison.Ordinal);
         await asked.Open($"/desk/{other}");
         Assert.StartsWith("(1)", asked.Page.Title, StringComparison.Ordinal);
+        await asked.Follow("Les og svar");
         await asked.Press("Ja, vi står bak");
         Assert.Contains("Ingenting venter", asked.Text, StringComparison.Ordinal);
 

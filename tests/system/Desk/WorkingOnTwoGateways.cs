@@ -21,6 +21,7 @@ public class WorkingOnTwoGateways
         await kari.Follow("Skriv en sak");
         await kari.Press("Lagre uten å publisere", ("tittel-nb", "Felles tur"), ("tekst-nb", "Bli med."), ("spor", new[] { "sagatun" }));
         await ola.Open("/desk/sagatun");
+        await ola.Follow("Les og svar");
         await ola.Press("Ja, vi står bak");
         await kari.Press("Publiser");
         Assert.Contains("Saken er publisert", kari.Text, StringComparison.Ordinal);

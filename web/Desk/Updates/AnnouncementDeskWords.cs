@@ -1,26 +1,56 @@
+using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>The texts about the announcement of an activity.</summary>
+/// <summary>The texts about the announcement of an activity or a joint text.</summary>
 internal static class AnnouncementDeskWords
 {
     extension(DeskWords words)
     {
         public string NewsAboutActivity => words[
             "Nyheten om aktiviteten", "Nyheita om aktiviteten", "The news about the activity"];
-        public string OnlyAnnounces => words[
-            "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
-            "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",
-            "This is only the news about an activity. Change or cancel the activity itself, and the news follows."];
-        public string GoToAnnounced => words["Gå til aktiviteten", "Gå til aktiviteten", "Go to the activity"];
+        public string NewsAboutJointText => words[
+            "Nyheten om teksten",
+            "Nyheita om teksten",
+            "The news about the text"];
+        public string PublishAnnouncement => words[
+            "Publiser nyheten",
+            "Publiser nyheita",
+            "Publish the news"];
+        public string AnnouncementIsDraft => words[
+            "Nyheten om teksten er ikke publisert. Publiserer dere den, står dere som avsender.",
+            "Nyheita om teksten er ikkje publisert. Publiserer de ho, står de som avsendar.",
+            "The news about the text is not published. If you publish it, it appears under your name."];
         public string EraseAnnouncement => words[
             "Slett nyheten for godt", "Slett nyheita for godt", "Erase the news for good"];
-        public string ErasingAnnouncementMeans => words[
-            "Dette avlyser ikke aktiviteten, og siden dens blir stående. Senere endringer kommer ikke i nyhetene.",
-            "Dette avlyser ikkje aktiviteten, og sida hans blir ståande. Seinare endringar kjem ikkje i nyheitene.",
-            "This does not cancel the activity, and its page stays. Later changes will not be in the news."];
         public string AnnouncementErased => words[
-            "Arrangøren har slettet nyheten.", "Arrangøren har sletta nyheita.", "The organiser has erased the news."];
+            "Avsenderen har slettet nyheten.",
+            "Avsendaren har sletta nyheita.",
+            "The publisher has erased the news."];
+
+        public string OnlyAnnounces(Announced source) => source.Activity is not null
+            ? words[
+                "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
+                "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",
+                "This is only the news about an activity. Change or cancel the activity itself, and the news follows."]
+            : words[
+                "Dette er bare nyheten om en felles tekst. Skal noe i teksten slettes, må det gjøres der.",
+                "Dette er berre nyheita om ein felles tekst. Skal noko i teksten slettast, må det gjerast der.",
+                "This is only the news about a joint text. Anything in the text has to be erased there."];
+
+        public string GoToAnnounced(Announced source) => source.Activity is not null
+            ? words["Gå til aktiviteten", "Gå til aktiviteten", "Go to the activity"]
+            : words["Gå til teksten", "Gå til teksten", "Go to the text"];
+
+        public string ErasingAnnouncementMeans(Announced source) => source.Activity is not null
+            ? words[
+                "Dette avlyser ikke aktiviteten, og siden dens blir stående. Senere endringer kommer ikke i nyhetene.",
+                "Dette avlyser ikkje aktiviteten, og sida hans blir ståande. Seinare endringar kjem ikkje i nyheitene.",
+                "This does not cancel the activity, and its page stays. Later changes will not be in the news."]
+            : words[
+                "Dette sletter ikke selve teksten. Den og fila blir stående på nettstedet.",
+                "Dette slettar ikkje sjølve teksten. Han og fila blir ståande på nettstaden.",
+                "This does not erase the text itself. The text and its file stay on the site."];
     }
 }

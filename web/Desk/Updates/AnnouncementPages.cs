@@ -1,34 +1,49 @@
-using NetworkBackend.Activities;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>The model of an activity's announcement.</summary>
+/// <summary>The model of an announcement.</summary>
 /// <param name="Update">The announcement.</param>
-/// <param name="Activity">The activity.</param>
-public sealed record AnnouncementModel(UpdateView Update, ActivityId Activity);
+/// <param name="Source">Its activity or joint text.</param>
+public sealed record AnnouncementModel(UpdateView Update, Announced Source)
+{
+    internal string SectionOfSource(DeskContext at) =>
+        Source.Activity is null ? $"{at.Home}/svar" : $"{at.Home}/aktiviteter";
 
-/// <summary>Leads from an announcement to its activity, because changing the copy would tell no participant.</summary>
+    /// <summary>Its page at the desk, or on the site for an organisation that has no part in it.</summary>
+    internal string AddressOfSource(DeskContext at) => Update.Full
+        ? $"{SectionOfSource(at)}/{Source.Activity?.Value ?? Source.Consultation?.Value}"
+        : at.Site.Links.Of(Source);
+}
+
+/// <summary>Leads from an announcement to its source, because a change of the copy would not reach it.</summary>
 internal static class AnnouncementPages
 {
-    /// <summary>The activity that the update in the path announces; null for other updates.</summary>
-    public static async Task<ActivityId?> ActivityOf(DeskRequest request, CancellationToken cancellation)
+    /// <summary>The field of a form that has told staff that it concerns the announcement alone.</summary>
+    public const string OnlyAnnouncement = "bare-nyheten";
+
+    /// <summary>The announcement in the path; null for other updates.</summary>
+    public static async Task<AnnouncementModel?> AnnouncementIn(DeskRequest request, CancellationToken cancellation)
     {
         if (request.Id<UpdateId>() is not { } id)
         {
             return null;
         }
 
-        // The id of an unlisted activity is its link, so outsiders must not get it from a withdrawn announcement.
         var grains = request.At.Grains;
-        var activity = (await grains.UpdateQueries.Announced(id, cancellation))?.Activity;
-        var update = activity is null ? null : (await grains.Update(id).Get(request.By, cancellation)).Value;
-        return update?.State == UpdateState.Published || update?.Owner == request.Organisation ? activity : null;
+        var source = await grains.UpdateQueries.AnnouncedTo(request.By, request.Organisation, id, cancellation);
+        if (source is null)
+        {
+            return null;
+        }
+
+        var update = await grains.Update(id).Get(request.By, cancellation);
+        return update.Succeeded ? new(update.Value, source) : null;
     }
 
     public static DeskHandler UnlessAnnouncement(DeskHandler answer) => async (request, cancellation) =>
-        await ActivityOf(request, cancellation) is { } activity
-            ? DeskResponse.To($"{request.At.Home}/aktiviteter/{activity}")
+        await AnnouncementIn(request, cancellation) is { } announcement
+            ? DeskResponse.To(announcement.AddressOfSource(request.At))
             : await answer(request, cancellation);
 }

@@ -50,9 +50,31 @@ internal static class ConsentWords
             "Skriv noko til dei som eig saka",
             "Write to the centre that owns the update"];
         public string InYourWordsLead => words[
-            "For eksempel: «Ja, hvis dere tar bort siste setning.» Bare de og dere ser det. Skriv ikke om enkeltpersoner.",
-            "Til dømes: «Ja, viss de tek bort siste setning.» Berre dei og de ser det. Skriv ikkje om enkeltpersonar.",
-            "For example: ‘Yes, if you remove the last sentence.’ Only they and you see it. Do not write about individuals."];
+            "Bare de og dere ser det. Skriv ikke om enkeltpersoner.",
+            "Berre dei og de ser det. Skriv ikkje om enkeltpersonar.",
+            "Only they and you see it. Do not write about individuals."];
+        public string IsPublicAlready => words[
+            "Saken er allerede publisert, og alle kan lese den.",
+            "Saka er alt publisert, og alle kan lese ho.",
+            "The update is already published, and anyone can read it."];
+        public string IsOutForMembers => words[
+            "Saken er allerede publisert for medlemmene.",
+            "Saka er alt publisert for medlemmene.",
+            "The update is already published for the members."];
+        public string IsNotPublicYet => words[
+            "Saken er ikke publisert ennå.",
+            "Saka er ikkje publisert enno.",
+            "The update is not published yet."];
+        public string YesMeans => words[
+            "Et ja setter navnet deres på teksten slik den står. Må noe endres først, svar nei og skriv hva.",
+            "Eit ja set namnet dykkar på teksten slik han står. Må noko endrast først, svar nei og skriv kva.",
+            "A yes puts your name on the text as it stands. If it must change first, say no and write how."];
+        public string ReadInvitation => words["Les og svar", "Les og svar", "Read and answer"];
+        public string InviteAgain => words["Spør igjen", "Spør igjen", "Ask again"];
+        public string InviteAgainAfterChange => words[
+            "Endrer dere teksten, kan dere spørre dem igjen.",
+            "Endrar de teksten, kan de spørje dei igjen.",
+            "If you change the text, you can ask them again."];
         public string YouWrote => words["Dere skrev:", "De skreiv:", "You wrote:"];
         public string Noted => words["Greit", "Greitt", "OK"];
         public string WeStandBehindIt => words["Ja, vi står bak", "Ja, vi står bak", "Yes, we stand behind it"];

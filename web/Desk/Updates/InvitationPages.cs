@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
@@ -13,9 +12,9 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="Update">The update.</param>
 /// <param name="Accepted">The content that the organisation accepted; null if it has not changed since.</param>
 /// <param name="Changes">The changes since then.</param>
-/// <param name="Activity">The activity that it announces, if any.</param>
+/// <param name="Announcement">The same update with its source, if it is an announcement.</param>
 public sealed record InvitationModel(
-    UpdateView Update, UpdateContent? Accepted, ImmutableArray<TextChange> Changes, ActivityId? Activity);
+    UpdateView Update, UpdateContent? Accepted, ImmutableArray<TextChange> Changes, AnnouncementModel? Announcement);
 
 /// <summary>Records what centres say about each other's updates: questions, answers, and words that come with them.</summary>
 internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
@@ -29,7 +28,7 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     public ImmutableArray<DeskPage> Pages =>
     [
         new("answerItem", "POST", "/desk/{organisation}/saker/{id}/svar", Role.Editor, With<UpdateId>(Answer))
-            { ButtonName = "svar", Buttons = ["ja", "nei", "trekk", "ta-tilbake", "slett", "lest"] },
+            { ButtonName = "svar", Buttons = ["ja", "nei", "trekk", "ta-tilbake", "igjen", "slett", "lest"] },
     ];
 
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
@@ -43,12 +42,19 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
             case "ta-tilbake":
                 var taken = await update.TakeBack(it.Command(), about, cancellation);
                 return taken.Succeeded ? DeskResponse.To($"{item}?{TakenBack}=ja") : TooLate(item);
+            case "igjen":
+                UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
+                var asked = await update.Revise(it.Command(), change with { AskAgain = [about] }, cancellation);
+                return asked.Succeeded ? DeskResponse.To(item, "spurt-igjen") : TooLate(item);
             case "slett":
                 var erased = await update.RedactComments(it.Command(), about, cancellation);
                 return erased.Succeeded ? DeskResponse.To(item, "slettet") : TooLate(item);
             case "lest":
                 await update.Read(it.Command(), it.Organisation, cancellation);
                 return DeskResponse.To(it.At.Home);
+            case "trekk" when await AnnouncementPages.AnnouncementIn(it, cancellation) is not null:
+                // The text would still name them. Its page leads to the source.
+                return DeskResponse.To(item);
             case "ja" or "nei" or "trekk":
                 return await Answer(it, id, item, cancellation);
             default:
@@ -61,10 +67,19 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var answer = it.Text("svar") switch { "ja" => ConsentAnswer.Accept, "trekk" => ConsentAnswer.Withdraw, _ => ConsentAnswer.Decline };
         var outcome = await grains.Update(id).Answer(
             it.Command(), new(it.Organisation, answer, it.TextOrNull("ord", InvitationAnswerLimits.Comment), it.Number("versjon")), cancellation);
-        return outcome.Refusal is { Code: "consent.new_content" } ? DeskResponse.To($"{item}?{Overtaken}=ja")
-            : !outcome.Succeeded ? TooLate(item)
-            : answer == ConsentAnswer.Accept ? TaskPages.AfterAccepting(it.At, id.Value)
-            : DeskResponse.To(item, "nei"); // this page also lets them change the response
+        if (!outcome.Succeeded)
+        {
+            var isOvertaken = outcome.Refusal.Code == "consent.new_content";
+            return isOvertaken ? DeskResponse.To($"{item}?{Overtaken}=ja") : TooLate(item);
+        }
+
+        // The item's page also lets them change the answer.
+        return outcome.Value.Centres.First(centre => centre.Id == it.Organisation).Consent switch
+        {
+            ConsentState.Accepted => TaskPages.AfterAccepting(it.At, id.Value),
+            ConsentState.Withdrawn => DeskResponse.To(item, "navnet-borte"),
+            _ => DeskResponse.To(item, "nei"),
+        };
     }
 
     /// <summary>Says that nothing was recorded. What somebody wrote stays among their unsaved texts.</summary>

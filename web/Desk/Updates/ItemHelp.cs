@@ -52,7 +52,11 @@ internal static class ItemHelp
                 words[
                     "Du trenger ikke å vente på svar før du publiserer.",
                     "Du treng ikkje å vente på svar før du publiserer.",
-                    "You need not wait for answers before you publish."]),
+                    "You need not wait for answers before you publish."],
+                words[
+                    $"Sa noen nei? Når du har endret teksten, kan du velge **{words.InviteAgain}**.",
+                    $"Sa nokon nei? Når du har endra teksten, kan du velje **{words.InviteAgain}**.",
+                    $"Did somebody say no? Once you have changed the text, you can choose **{words.InviteAgain}**."]),
             new(words[
                 "Svare når et annet senter spør", "Svare når eit anna senter spør", "Answer when another centre asks"],
                 words[

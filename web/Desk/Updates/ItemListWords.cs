@@ -9,6 +9,10 @@ internal static class ItemListWords
     extension(DeskWords words)
     {
         public string Find => words["Finn en sak", "Finn ei sak", "Find an update"];
+        public string SearchJointTextsToo => words[
+            "Søk også i høringssvar og kronikker",
+            "Søk òg i høyringssvar og kronikkar",
+            "Also search responses and op-eds"];
         public string FindBy => words[
             "Skriv ord fra tittelen eller teksten, eller lim inn adressen til saken på nettstedet.",
             "Skriv ord frå tittelen eller teksten, eller lim inn adressa til saka på nettstaden.",

@@ -18,9 +18,6 @@ public sealed record RemovedItemModel(UpdateView Update, DateTimeOffset? ErasedA
 /// <summary>Withdraws updates, deletes drafts, and brings both back.</summary>
 internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    /// <summary>The field of the form that says that the activity stays as it is.</summary>
-    public const string OnlyAnnouncement = "bare-nyheten";
-
     public ImmutableArray<DeskPage> Pages =>
     [
         new("removalPage", "GET", "/desk/{organisation}/saker/{id}/fjern", Role.Editor,
@@ -36,23 +33,58 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Withdraws a published update, deletes a draft for some time, or erases one of them permanently.</summary>
     private async Task<DeskResponse> Remove(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
-        if (await ActivityOf(it, cancellation) is { } activity)
+        if (await AnnouncementIn(it, cancellation) is { } announcement)
         {
-            return await EraseAnnouncement(it, new(update, activity), cancellation);
+            return await EraseAnnouncement(it, announcement, cancellation);
         }
 
-        // A draft is deleted only in the version that was read, because it could be published meanwhile.
-        var wasOut = update.Published is not null;
-        var isErased = it.Has("slett") || update.State is UpdateState.Deleted or UpdateState.Withdrawn;
-        var command = it.Command(expected: wasOut ? null : update.Version);
-        var reason = wasOut ? it.Line("grunn", 2000) : it.At.Words.DeletedAsDraft;
-        var outcome = isErased ? await grains.Update(update.Id).Erase(command, reason, cancellation)
-            : wasOut ? await grains.Update(update.Id).Withdraw(command, reason, cancellation)
-            : await grains.Update(update.Id).Delete(command, cancellation);
-        return !outcome.Succeeded ? await renderer.Desk<WithdrawPage>(it.At.With(outcome.Refusal), update)
-            : isErased ? DeskResponse.To($"{it.At.Home}/saker", "slettet")
+        var erases = it.Has("slett");
+        var outcome = erases ? await Erase(it, update, cancellation) : await Withdraw(it, update, cancellation);
+        if (!outcome.Succeeded)
+        {
+            return await renderer.Desk<WithdrawPage>(it.At.With(outcome.Refusal), update);
+        }
+
+        return erases && outcome.Value.Content.Texts.IsEmpty
+            ? DeskResponse.To($"{it.At.Home}/saker", "sak-slettet")
             : DeskResponse.To($"{it.At.Home}/saker/{update.Id}/fjernet") with { HasSaved = true }; // this page says what has happened
     }
+
+    private async Task<Outcome<UpdateView>> Withdraw(
+        DeskRequest request, UpdateView update, CancellationToken cancellation)
+    {
+        var grain = grains.Update(update.Id);
+        return update.State switch
+        {
+            // A colleague was faster.
+            UpdateState.Withdrawn or UpdateState.Deleted => update,
+            UpdateState.Published => await grain.Withdraw(request.Command(), ReasonIn(request), cancellation),
+            _ => await grain.Delete(request.Command(expected: update.Version), cancellation),
+        };
+    }
+
+    private async Task<Outcome<UpdateView>> Erase(
+        DeskRequest request, UpdateView update, CancellationToken cancellation)
+    {
+        var grain = grains.Update(update.Id);
+        if (update.Published is null)
+        {
+            // Only in the version that was read, because it could be published meanwhile.
+            var command = request.Command(expected: update.Version);
+            return await grain.Erase(command, request.At.Words.DeletedAsDraft, cancellation);
+        }
+
+        var erased = await grain.Erase(request.Command(), ReasonIn(request), cancellation);
+        if (!erased.Succeeded || update.State != UpdateState.Withdrawn)
+        {
+            return erased;
+        }
+
+        // The reason for the earlier withdrawal can name the same person.
+        return await grain.Withdraw(request.Command(":reason"), ReasonIn(request), cancellation);
+    }
+
+    private static string ReasonIn(DeskRequest request) => request.Line("grunn", CommandTextLimits.WithdrawalReason);
 
     private async Task<DeskResponse> EraseAnnouncement(
         DeskRequest request, AnnouncementModel model, CancellationToken cancellation)
@@ -64,15 +96,16 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
         var reason = request.At.Words.AnnouncementErased;
         var erased = await grains.Update(model.Update.Id).Erase(request.Command(), reason, cancellation);
+        var done = model.Source.Activity is null ? "teksten-star" : "aktiviteten-star";
         return erased.Succeeded
-            ? DeskResponse.To($"{request.At.Home}/saker/{model.Update.Id}", "slettet")
+            ? DeskResponse.To($"{request.At.Home}/saker/{model.Update.Id}", done)
             : await renderer.Desk<AnnouncementPage>(request.At.With(erased.Refusal), model);
     }
 
     private async Task<DeskResponse> CorrectReason(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
         var corrected = update.State != UpdateState.Withdrawn ? update
-            : await grains.Update(update.Id).Withdraw(request.Command(), request.Line("grunn", CommandTextLimits.WithdrawalReason), cancellation);
+            : await grains.Update(update.Id).Withdraw(request.Command(), ReasonIn(request), cancellation);
         return corrected.Succeeded ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet", "lagret")
             : await Removed(request.With(corrected.Refusal), update, cancellation);
     }
@@ -110,9 +143,9 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> Removed(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
-        if (await ActivityOf(it, cancellation) is { } activity)
+        if (await AnnouncementIn(it, cancellation) is { } announcement)
         {
-            return await renderer.Desk<AnnouncementPage>(it.At, new AnnouncementModel(update, activity));
+            return await renderer.Desk<AnnouncementPage>(it.At, announcement);
         }
 
         var deleted = update.State == UpdateState.Deleted ? (await grains.Update(update.Id).GetDeleted(it.By, cancellation)).Value : null;

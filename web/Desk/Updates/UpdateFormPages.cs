@@ -52,8 +52,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     [
         new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
         new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
-        new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor,
-            UnlessAnnouncement(editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write)))
+        new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, Save)
             { Buttons = ["publiser", "na", "uten", "vis"], TakesFiles = true },
     ];
 
@@ -72,10 +71,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private async Task<DeskResponse> Show(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
         var found = await grains.Update(id).Get(it.By, cancellation);
-        if (found.Value is { } own && own.Owner == it.Organisation && await ActivityOf(it, cancellation) is { } activity)
+        if (found.Value?.Owner == it.Organisation && await AnnouncementIn(it, cancellation) is { } announcement)
         {
-            await MarkRead(it, own, cancellation);
-            return await renderer.Desk<AnnouncementPage>(it.At, new AnnouncementModel(own, activity));
+            await MarkRead(it, announcement.Update, cancellation);
+            return await renderer.Desk<AnnouncementPage>(it.At, announcement);
         }
 
         if (found.Refusal?.Code == "update.deleted" || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == it.Organisation))
@@ -95,6 +94,24 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
         await MarkRead(it, found.Value, cancellation);
         return await renderer.Desk<UpdateFormPage>(WithQuestions(it, found.Value), await Load(it, cancellation));
+    }
+
+    private async Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation)
+    {
+        if (await AnnouncementIn(request, cancellation) is not { } announcement)
+        {
+            return await editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write)(request, cancellation);
+        }
+
+        if (!request.Has(OnlyAnnouncement) || request.Button != "publiser")
+        {
+            return DeskResponse.To(announcement.AddressOfSource(request.At));
+        }
+
+        var published = await grains.Update(announcement.Update.Id).Publish(request.Command(), cancellation);
+        return published.Succeeded
+            ? DeskResponse.To(request.Path, "publisert")
+            : await renderer.Desk<AnnouncementPage>(request.At.With(published.Refusal), announcement);
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
@@ -219,7 +236,7 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var changes = await Task.WhenAll((await grain.ChangesFor(request.By, request.Organisation, cancellation)).OrEmpty()
             .Select(async it => it with { Runs = await grains.VersionQueries.AsRead(it.Runs, cancellation) }));
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.At.Words.HasNewContent : null;
-        InvitationModel model = new(update, accepted, [.. changes], await ActivityOf(request, cancellation));
+        InvitationModel model = new(update, accepted, [.. changes], await AnnouncementIn(request, cancellation));
         return await renderer.Desk<InvitationPage>(request.At.With(overtaken), model);
     }
 }

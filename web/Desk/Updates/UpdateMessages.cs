@@ -36,6 +36,31 @@ internal sealed class UpdateMessages : IDeskMessages
             "Lagret, og ikke planlagt. Trykk «Publiser» når saken skal ut, også på et senere tidspunkt.",
             "Lagra, og ikkje planlagt. Trykk «Publiser» når saka skal ut, òg på eit seinare tidspunkt.",
             "Saved, and not scheduled. Press ‘Publish’ when it should go out, also for a later time."),
+        new(
+            "sak-slettet",
+            "Saken er slettet for godt, med alle tidligere versjoner.",
+            "Saka er sletta for godt, med alle tidlegare versjonar.",
+            "The update is erased for good, with all its earlier versions."),
+        new(
+            "aktiviteten-star",
+            "Nyheten er slettet. Aktiviteten og siden dens er som før.",
+            "Nyheita er sletta. Aktiviteten og sida hans er som før.",
+            "The news is erased. The activity and its page are unchanged."),
+        new(
+            "teksten-star",
+            "Nyheten er slettet. Selve teksten står fortsatt på nettstedet.",
+            "Nyheita er sletta. Sjølve teksten står framleis på nettstaden.",
+            "The news is erased. The text itself is still on the site."),
+        new(
+            "navnet-borte",
+            "Navnet deres står ikke lenger på saken. Selve teksten er som før.",
+            "Namnet dykkar står ikkje lenger på saka. Sjølve teksten er som før.",
+            "Your name is no longer on the update. The text itself is unchanged."),
+        new(
+            "spurt-igjen",
+            "Dere har spurt dem igjen.",
+            "De har spurt dei igjen.",
+            "You have asked them again."),
         new("trukket", "Saken er trukket tilbake.", "Saka er trekt tilbake.", "The update is withdrawn."),
     ];
 

@@ -16,9 +16,9 @@ internal static class UpdateWords
         public string PreviewTitle => words[
             "Forhåndsvisning, ikke publisert", "Førehandsvising, ikkje publisert", "Preview, not published"];
         public string AskingLead => words[
-            "De som sier ja, får navnet sitt på saken.",
-            "Dei som seier ja, får namnet sitt på saka.",
-            "Those who say yes get their name on the update."];
+            "De som sier ja, får navnet sitt på saken. De blir spurt også om du lagrer uten å publisere.",
+            "Dei som seier ja, får namnet sitt på saka. Dei blir spurde òg om du lagrar utan å publisere.",
+            "Those who say yes get their name on the update. They are also asked if you save without publishing."];
         public string AllRegional => words[
             "Spør alle de regionale sentrene", "Spør alle dei regionale sentera", "Ask all the regional centres"];
         public string ChooseCentres => words[

@@ -201,7 +201,7 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Put($"{there}/schedule", new { publishAt = "2099-12-01T09:00" }, there);
         await Delete($"{there}/schedule", tagOf: there);
         await Post($"{there}/publish", tagOf: there);
-        await Post($"{there}/consents/{invited}", new { answer = "accept", comment = "Ja, hvis dere tar bort siste setning." }, invited);
+        await Post($"{there}/consents/{invited}", new { answer = "accept", comment = "Fint at dere tar dette opp." }, invited);
         await Post($"{there}/consents/{owner}/read");
         await Delete($"{there}/consents/{invited}/comment");
         var uninvited = await Post("/v1/updates", RunningGateway.Drafted(owner, "Sommerfest", [invited]));

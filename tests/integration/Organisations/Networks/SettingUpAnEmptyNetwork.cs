@@ -111,6 +111,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         foreach (var link in links[1..])
         {
             using var leader = await SignIn(link);
+            await leader.Follow("Les og svar");
             await leader.Press("Ja, vi står bak");
         }
 
