@@ -15,6 +15,8 @@ internal static class JointTextWords
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";
         public string Speaking => words["Har ordet", "Har ordet", "Speaking"];
+        public string DeadlineForNotes =>
+            words["Frist for skriftlig notat", "Frist for skriftleg notat", "Deadline for written notes"];
         public string DeadlineToTakePart => words[
             "Frist for å be om å delta",
             "Frist for å be om å delta",
@@ -77,9 +79,8 @@ internal static class JointTextWords
         public string DatesOf(ConsultationView text, SiteContext at)
         {
             var kind = words.Of(text.Profile.Kind);
-            var deadline = NorwegianDates.Local(text.Deadline) is { Hour: 23, Minute: 59 }
-                ? NorwegianDates.Day(text.Deadline, words, at.Now)
-                : NorwegianDates.DayAndTime(text.Deadline, words, at.Now);
+            var deadline = LastDay(text.Deadline);
+            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {LastDay(due)}" : "";
             var held = text.Profile.HeldAt is { } time ? $"{kind} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kind;
             var isSubmitted = text.Response == ResponseState.Submitted;
             return text.Profile.Kind switch
@@ -87,10 +88,14 @@ internal static class JointTextWords
                 _ when text.Profile.IsCancelled => words.HearingIsCancelled,
                 JointTextKind.OpEd when isSubmitted => kind,
                 JointTextKind.OpEd => $"{kind}, {words["helst ferdig", "helst ferdig", "to be ready by"]} {deadline}",
-                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => held,
-                JointTextKind.OralHearing => $"{held}. {words.DeadlineToTakePart}: {deadline}",
+                JointTextKind.OralHearing when text.Deadline == text.Profile.HeldAt => $"{held}{notes}",
+                JointTextKind.OralHearing => $"{held}. {words.DeadlineToTakePart}: {deadline}{notes}",
                 _ => $"{words.Deadline} {deadline}",
             };
+
+            string LastDay(DateTimeOffset end) => NorwegianDates.Local(end) is { Hour: 23, Minute: 59 }
+                ? NorwegianDates.Day(end, words, at.Now)
+                : NorwegianDates.DayAndTime(end, words, at.Now);
         }
     }
 }

@@ -94,6 +94,10 @@ internal sealed partial record ConsultationRequest
     [TimeInNorway]
     public string? HeldAt { get; init; }
 
+    /// <summary>When written notes for an oral hearing are due. Reminders count back from it.</summary>
+    [TimeInNorway]
+    public string? NotesDue { get; init; }
+
     /// <summary>The network that the text is written for.</summary>
     public NetworkId? Network { get; init; }
 
@@ -112,6 +116,7 @@ internal sealed partial record ConsultationRequest
         return new(Owner, AddTextsTo(profile), TimeInNorwayAttribute.MomentOf(Deadline), Plan?.ToRule() ?? PlanRule.Usual)
         {
             HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
+            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
         };
     }
 }
@@ -147,6 +152,10 @@ internal sealed partial record ConsultationPatch : IMergePatch
     [TimeInNorway]
     public string? HeldAt { get; init; }
 
+    /// <summary>When written notes for an oral hearing are due. Reminders count back from it.</summary>
+    [TimeInNorway]
+    public string? NotesDue { get; init; }
+
     /// <summary>The id of the network that the text is written for. An empty string removes it.</summary>
     [StringLength(64)]
     public string? Network { get; init; }
@@ -162,6 +171,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
     {
         Texts = ChangedTexts(),
         HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
+        NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
         Network = string.IsNullOrEmpty(Network) ? null : new(Network),
         RemovesNetwork = Network is "",
         Topics = Topics,
@@ -206,6 +216,10 @@ internal sealed partial record ConsultationResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? HeldAt { get; init; }
 
+    /// <summary>When written notes for an oral hearing are due.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? NotesDue { get; init; }
+
     /// <summary>The network that the text is written for.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NetworkId? Network { get; init; }
@@ -238,6 +252,7 @@ internal sealed partial record ConsultationResponse(
     {
         Kind = it.Profile.Kind,
         HeldAt = it.Profile.HeldAt,
+        NotesDue = it.Profile.NotesDue,
         Cancelled = it.Profile.IsCancelled ? true : null,
         Network = it.Profile.Network,
         Topics = it.Profile.Topics,

@@ -11,7 +11,8 @@ internal static class JointTextApiRules
 
         The `deadline` of an `oral-hearing` is for asking to take part. If there is none, send the time of the hearing
         as the deadline, and it moves with `heldAt`. The schedule counts back from `heldAt`, and the consultation closes
-        then. Notes that are `ready` can still be submitted afterwards.
+        then. Notes that are `ready` can still be submitted afterwards. If `notesDue` is before the end of the
+        sign-off, the reminders count back from it.
         """);
 
     public static ApiRule Adding => new([ConsultationOperations.AddParty], """

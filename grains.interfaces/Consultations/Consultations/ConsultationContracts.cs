@@ -90,6 +90,10 @@ public sealed partial record ConsultationProfile(
     [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCancelled { get; init; }
 
+    /// <summary>When written notes for an oral hearing are due; null if that is not known.</summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? NotesDue { get; init; }
+
     /// <summary>When the text has to be ready. The deadline of an oral hearing is only for asking to take part.</summary>
     public DateTimeOffset ReadyBy(DateTimeOffset deadline) => HeldAt > deadline ? HeldAt.Value : deadline;
 }
@@ -105,6 +109,10 @@ public sealed partial record NewConsultation(OrganisationId Owner, ConsultationP
     /// <summary>When an oral hearing is held.</summary>
     [Id(0)]
     public Moment? HeldAt { get; init; }
+
+    /// <summary>When written notes for an oral hearing are due.</summary>
+    [Id(1)]
+    public Moment? NotesDue { get; init; }
 }
 
 /// <summary>Changes to a consultation. Null fields stay unchanged.</summary>
@@ -139,6 +147,10 @@ public sealed partial record ConsultationChange(
     /// <summary>All recovery topics.</summary>
     [Id(4)]
     public ImmutableArray<string>? Topics { get; init; }
+
+    /// <summary>When written notes for an oral hearing are due.</summary>
+    [Id(5)]
+    public Moment? NotesDue { get; init; }
 
     /// <summary>Changes nothing.</summary>
     public static ConsultationChange None { get; } = new(null, null, null, null, null, null, null);

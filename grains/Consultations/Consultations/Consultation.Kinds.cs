@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
@@ -23,6 +24,10 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public ConsultationPlan Plan => IsOpEd ? Planning.Unlimited : Milestones;
 
+    /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
+    [JsonIgnore]
+    public DateTimeOffset AnswersDue => AreNotesDueFirst ? Profile.NotesDue!.Value : Milestones.SignOffStop;
+
     /// <summary>The organisations that have it in their own lists.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> Parties => IsOpEd && Response.IsBegun ? Response.Centres : Response.Centres.Prepend(Owner);
@@ -35,7 +40,13 @@ internal sealed partial record Consultation
 
     private bool IsOral => Profile.Kind == JointTextKind.OralHearing;
 
-    /// <summary>Such notes can be published after the hearing too, because nobody has to receive them in time.</summary>
+    private bool AreNotesDueFirst => Profile.NotesDue < Milestones.SignOffStop;
+
+    private ImmutableArray<DateTimeOffset> Reminders => AreNotesDueFirst
+        ? Planning.Reminders(AnswersDue, Rule with { SignOffStopDays = 0 })
+        : Planning.Reminders(ReadyBy, Rule);
+
+    /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
     private bool HasAgreedNotes => IsOral && Response.State == ResponseState.Ready;
 
     /// <summary>A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.</summary>

@@ -47,11 +47,12 @@ internal sealed partial record Consultation
     {
         var (deadline, notATime) = Oslo.InstantOf(it.Deadline);
         var (heldAt, notHeldAt) = it.HeldAt is { } moment ? Oslo.InstantOf(moment) : (null, null);
-        var profile = it.Profile with { HeldAt = heldAt };
+        var (notesDue, notNotesDue) = it.NotesDue is { } due ? Oslo.InstantOf(due) : (null, null);
+        var profile = it.Profile with { HeldAt = heldAt, NotesDue = notesDue };
         var rule = profile.Kind == JointTextKind.OpEd && it.Rule.Equals(PlanRule.Usual) ? Planning.ByHand : it.Rule;
         deadline = DeadlineWith(heldAt, deadline);
         var readyBy = profile.ReadyBy(deadline.Value);
-        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt
+        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt ?? notNotesDue
             ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt) ?? CheckTime(by, readyBy, now);
         return State != ConsultationState.Unknown ? ConsultationRefusals.Exists
             : refusal is not null ? refusal
@@ -67,11 +68,13 @@ internal sealed partial record Consultation
     {
         var (requested, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (null, null);
         var (heldAt, notHeldAt) = change.HeldAt is { } held ? Oslo.InstantOf(held) : (Profile.HeldAt, null);
+        var (notesDue, notNotesDue) = change.NotesDue is { } due ? Oslo.InstantOf(due) : (Profile.NotesDue, null);
         var sent = Profile with
         {
             Title = change.Title ?? Profile.Title, Issuer = change.Issuer ?? Profile.Issuer, Reference = change.Reference ?? Profile.Reference,
             Documents = change.Documents ?? Profile.Documents, Questions = change.Questions ?? Profile.Questions,
             HeldAt = heldAt,
+            NotesDue = notesDue,
             Network = change.RemovesNetwork ? null : change.Network ?? Profile.Network,
             Topics = change.Topics ?? Profile.Topics,
         };
@@ -83,10 +86,11 @@ internal sealed partial record Consultation
 
         // A committee can move its hearing after the notes are finished.
         var movesOnlyHearing = IsOral && rule.Equals(Rule)
-            && profile.Equals(Profile with { HeldAt = heldAt, Network = profile.Network });
+            && profile.Equals(Profile with { HeldAt = heldAt, NotesDue = notesDue, Network = profile.Network });
         var changesOnlyNetwork = profile.Equals(Profile with { Network = profile.Network })
             && deadline == Deadline && rule.Equals(Rule);
-        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt)
+        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? notNotesDue
+            ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt)
             ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
             ? refusal
             : basedOn is not null && basedOn != Revision ? ConsultationRefusals.Stale(Revision)
@@ -238,7 +242,7 @@ internal sealed partial record Consultation
             yield break;
         }
 
-        foreach (var step in Response.Steps(Plan, Planning.Reminders(ReadyBy, Rule), now))
+        foreach (var step in Response.Steps(Plan, Reminders, now))
         {
             yield return step;
         }
@@ -265,6 +269,7 @@ internal sealed partial record Consultation
         : !OneLine.Is(profile.Issuer) ? ConsultationRefusals.NoIssuer
         : profile.Documents.Any(it => !HttpUrl.Is(it.Url)) ? ConsultationRefusals.DocumentNotAnAddress
         : profile is { HeldAt: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
+        : profile is { NotesDue: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
         : profile.Kind == JointTextKind.OpEd && !rule.Equals(Planning.ByHand) ? ConsultationRefusals.NoSchedule
         : !profile.Topics.All(RecoveryTopic.Keys.Contains) ? ConsultationRefusals.UnknownTopic
         : RemovedFrom.Has(profile.Network) ? NetworkRefusals.Removed

@@ -192,7 +192,7 @@ internal static class ConsultationRefusals
 
     public static Refusal NotOral { get; } = new(
         RefusalKind.Invalid, "consultation.not_oral",
-        "Only the kind `oral-hearing` has `heldAt` and speakers.");
+        "Only the kind `oral-hearing` has `heldAt`, `notesDue` and speakers.");
 
     public static Refusal NoSchedule { get; } = new(
         RefusalKind.Invalid, "consultation.no_schedule",

@@ -63,12 +63,16 @@ internal sealed record FoundHearing(Uri Address, string Title, string Issuer, st
 
     /// <summary>True if the issuer has cancelled it. It may then have lost its deadline.</summary>
     public bool IsCancelled { get; init; }
+
+    /// <summary>True for Stortinget, whose list has an id and all dates for each hearing. A feed has neither.</summary>
+    public bool HasOwnId { get; init; }
 }
 
 /// <summary>Parses lists of hearings, and the pages of single hearings.</summary>
 internal static partial class HearingReader
 {
-    private const string Stortinget = "https://www.stortinget.no/no/Hva-skjer-pa-Stortinget/Horing/horing/?h=";
+    /// <summary>The page of a hearing, up to its id.</summary>
+    public const string Stortinget = "https://www.stortinget.no/no/Hva-skjer-pa-Stortinget/Horing/horing/?h=";
 
     /// <summary>The hearings in a list, which is either the JSON of Stortinget's open data or a feed.</summary>
     public static ImmutableArray<FoundHearing> List(FetchResult.Content content, DateTimeOffset now)
@@ -154,6 +158,7 @@ internal static partial class HearingReader
                 Subject = string.Join(' ', [.. titles, committee]), IsOral = toTakePart is not null, NotesDeadline = toTakePart is null ? null : forNotes,
                 HeldAt = toTakePart is null ? null : FirstSitting(hearing),
                 IsCancelled = isCancelled,
+                HasOwnId = true,
             };
     }
 

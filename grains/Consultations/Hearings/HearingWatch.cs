@@ -1,8 +1,8 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
-using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
+using NetworkBackend.Journals;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
@@ -15,17 +15,14 @@ namespace NetworkBackend.Hearings;
 
 /// <summary>
 /// Reads the lists of hearings every hour. Relevant ones are registered as consultations of a centre that coordinates the national network, and all
-/// coordinating centres are asked whether to respond. Until the deadline, it is compared with the issuer's page once a day.
+/// coordinating centres are asked whether to respond. A consultation then follows its issuer's dates.
 /// </summary>
 [GrainType("hearing-watch")]
 internal sealed partial class HearingWatch(
-    HearingLists lists, SourceFetcher fetcher, IReadModel readModel, IEventStore store, TimeProvider clock, ILogger<HearingWatch> log)
+    HearingLists lists, SourceFetcher fetcher, SeenHearings seenHearings, TimeProvider clock, ILogger<HearingWatch> log)
     : PollingGrain(clock), IHearingWatchGrain
 {
-    private const int FollowedAtOnce = 50;
-    private const string OralHearing = "Muntlig høring: fristen her er for å be om å få delta. Skriftlige innspill har ofte en annen frist.";
     private static readonly TimeSpan betweenReadings = TimeSpan.FromHours(1);
-    private static readonly TimeSpan recheckInterval = TimeSpan.FromHours(23);
 
     private long? read;
 
@@ -51,7 +48,7 @@ internal sealed partial class HearingWatch(
                     await Apart(() => Read(address, owner, cancellation));
                 }
 
-                await Follow(cancellation);
+                await RecheckPages(cancellation);
             }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -82,7 +79,7 @@ internal sealed partial class HearingWatch(
             return;
         }
 
-        foreach (var hearing in HearingReader.List(content, Clock.GetUtcNow()).Where(it => HearingTopics.Concern(it.Subject)))
+        foreach (var hearing in HearingReader.List(content, Clock.GetUtcNow()))
         {
             await Apart(() => Compare(hearing, owner, cancellation));
         }
@@ -90,175 +87,153 @@ internal sealed partial class HearingWatch(
 
     private async Task Compare(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
-        if (hearing.IsCancelled)
+        var seen = await seenHearings.Find(hearing, cancellation);
+        if (hearing.HasOwnId)
         {
-            await FollowStatus(hearing, cancellation);
+            seen ??= await Discover(hearing, owner, cancellation);
+            await FollowList(hearing, seen, cancellation);
         }
-        else if (!await IsSeen(hearing, cancellation))
+        else if (seen is null && HearingTopics.Concern(hearing.Subject))
         {
-            await Discover(hearing, owner, cancellation);
-        }
-        else if (hearing.Deadline is { } deadline)
-        {
-            await MoveSitting(hearing, cancellation); // first, because a deadline after the hearing is refused
-            await Move(hearing.Address, IdOf(hearing.Address), deadline, cancellation); // this list contains the deadline
-            await FollowStatus(hearing, cancellation); // last, so that the work resumes with the new dates
+            await DiscoverByPage(hearing, owner, cancellation);
         }
     }
 
-    /// <summary>Cancels a known hearing with its issuer, or takes that back.</summary>
-    private async Task FollowStatus(FoundHearing hearing, CancellationToken cancellation)
+    /// <summary>Without a consultation nothing is stored, because a centre can still register one.</summary>
+    private async Task<SeenHearing?> Discover(
+        FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
-        var known = await readModel.Query(
-            $"""
-            SELECT c.id AS id, c.revision AS revision, c.profile AS profile
-            FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
-            WHERE s.address = {hearing.Address.AbsoluteUri}
-            """,
-            row => (
-                Id: new ConsultationId(row.Text("id")),
-                Revision: row.Long("revision"),
-                Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile"))),
-            cancellation);
-        foreach (var (id, revision, _) in known.Where(it => it.Profile.IsCancelled != hearing.IsCancelled))
+        var id = await seenHearings.RegisteredFor(hearing, cancellation);
+        if (id is null && !hearing.IsCancelled && HearingTopics.Concern(hearing.Subject))
         {
-            Command command = new(Caller.System, $"hearing:{id}:status:{revision}", "");
-            await GrainFactory.Consultation(id).SetCancelled(command, hearing.IsCancelled, cancellation);
+            id = await Register(hearing, owner, cancellation);
         }
+
+        if (id is null)
+        {
+            return null;
+        }
+
+        // No dates yet, so that those of the list replace what a centre entered before they moved.
+        SeenHearing seen = new(hearing.Address.AbsoluteUri, id, new());
+        await seenHearings.Save(seen, cancellation);
+        return seen;
     }
 
-    /// <summary>True if the hearing was found before. The URL that an earlier release stored loses its tracking parameters, because they may change.</summary>
-    private async Task<bool> IsSeen(FoundHearing hearing, CancellationToken cancellation)
+    /// <summary>A feed has only the title. A page without a future deadline is not read again.</summary>
+    private async Task DiscoverByPage(FoundHearing listed, OrganisationId owner, CancellationToken cancellation)
     {
-        var (address, listed) = (hearing.Address.AbsoluteUri, hearing.Listed.AbsoluteUri);
-        var seen = await readModel.Query(
-            $"SELECT address FROM hearing_seen WHERE address IN ({address}, {listed})", row => row.Text("address"), cancellation);
-        if (!seen.IsEmpty && !seen.Contains(address))
+        if (await Page(listed.Address, cancellation) is not { } page)
         {
-            await store.Write([Statement.Of($"UPDATE hearing_seen SET address = {address} WHERE address = {listed}")], Clock.Now(), cancellation);
+            return;
         }
 
-        return !seen.IsEmpty;
+        var hearing = listed with
+        {
+            Issuer = listed.IsIssuerUnknown ? HearingReader.IssuerOf(page) ?? listed.Issuer : listed.Issuer,
+            Reference = HearingReader.ReferenceOf(page),
+            Deadline = DeadlineOn(page),
+        };
+        var id = await seenHearings.RegisteredFor(hearing, cancellation);
+        id ??= await Register(hearing, owner, cancellation);
+        await seenHearings.Save(new(hearing.Address.AbsoluteUri, id, new(hearing.Deadline)), cancellation);
     }
 
-    /// <summary>Registers a hearing as a consultation. One without a future deadline is marked as seen and not checked again.</summary>
-    private async Task Discover(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
+    /// <summary>Returns null if the hearing is over, or cannot be a consultation.</summary>
+    private async Task<ConsultationId?> Register(
+        FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
-        var page = hearing.Deadline is null ? await Page(hearing.Address, cancellation) : "";
-        if (page is null)
-        {
-            return; // the page is unavailable for now
-        }
-
         // After the last day to ask for a seat at an oral hearing, centres can still send a note.
-        var isToTakePart = hearing.IsOral && (hearing.Deadline > Clock.GetUtcNow() || hearing.NotesDeadline is null);
-        Moment? deadline = (isToTakePart ? hearing.Deadline : hearing.NotesDeadline ?? hearing.Deadline) is { } instant ? new(instant, null)
-            : HearingReader.DeadlineOf(page) is { } local ? new(null, local) : null;
-        ConsultationId id = IdOf(hearing.Address);
-        if (deadline is not null)
+        var canTakePart = hearing.IsOral && hearing.Deadline > Clock.Now();
+        var kind = canTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
+        var dates = HearingDates.Of(hearing, kind).ChangeSince(new(), Clock.Now());
+        if (dates.Deadline is null)
         {
-            ConsultationProfile profile = new(
-                hearing.Title,
-                hearing.IsIssuerUnknown ? HearingReader.IssuerOf(page) ?? hearing.Issuer : hearing.Issuer,
-                hearing.Reference ?? HearingReader.ReferenceOf(page), [new(isToTakePart ? OralHearing : "Høringen", hearing.Address.AbsoluteUri)], []);
-            profile = ConsultationProfileFields.All.Aggregate(profile, (fitted, field) => field.Map(fitted, field.Truncate));
-            if (await Known(profile, cancellation) is { } known)
-            {
-                id = known; // a centre was faster
-            }
-            else
-            {
-                var kind = isToTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
-                NewConsultation found = new(owner, profile with { Kind = kind }, deadline, PlanRule.Usual)
-                {
-                    HeldAt = isToTakePart && hearing.HeldAt >= hearing.Deadline ? new(hearing.HeldAt, null) : null,
-                };
-                var discovered = await GrainFactory.Consultation(id).Discover(new(Caller.System, $"hearing:{id}", ""), found, cancellation);
-                if (!discovered.Succeeded && discovered.Refusal.Kind is not (RefusalKind.Invalid or RefusalKind.Conflict))
-                {
-                    return; // the next pass tries again
-                }
-            }
+            return null;
         }
 
-        var said = deadline is null ? null : Oslo.InstantOf(deadline).Instant;
-        var seen = Statement.Of($"""
-            INSERT INTO hearing_seen (address, consultation, deadline, looked, held_at)
-            VALUES ({hearing.Address.AbsoluteUri}, {(deadline is null ? null : id.Value)}, {said}, {Clock.Now()}, {hearing.HeldAt})
-            ON CONFLICT (address) DO NOTHING
-            """);
-        await store.Write([seen], Clock.Now(), cancellation);
+        ConsultationDocument page = new("Høringen", hearing.Address.AbsoluteUri);
+        ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.Reference, [page], []) { Kind = kind };
+        profile = ConsultationProfileFields.All.Aggregate(profile, (it, field) => field.Map(it, field.Truncate));
+        NewConsultation found = new(owner, profile, dates.Deadline, PlanRule.Usual)
+        {
+            HeldAt = hearing.HeldAt >= hearing.Deadline ? dates.HeldAt : null,
+            NotesDue = dates.NotesDue,
+        };
+        var id = IdOf(hearing.Address);
+        Command command = new(Caller.System, $"hearing:{id}", "");
+        var discovered = await GrainFactory.Consultation(id).Discover(command, found, cancellation);
+        return discovered.Refusal?.Kind switch
+        {
+            null or RefusalKind.Conflict => id,
+            RefusalKind.Invalid => null,
+            _ => throw StorageException.Contended(),
+        };
     }
 
-    /// <summary>The consultation that a centre registered for the same hearing; null if there is none. References count for the same issuer only.</summary>
-    private async Task<ConsultationId?> Known(ConsultationProfile found, CancellationToken cancellation)
+    private async Task FollowList(FoundHearing hearing, SeenHearing? seen, CancellationToken cancellation)
     {
-        var url = found.Documents[0].Url;
-        var same = await GrainFactory.ConsultationQueries.Same(url, found.Reference, cancellation);
-        return same.FirstOrDefault(it => SameHearing.Is(it.Profile, url, null)
-            || string.Equals(it.Profile.Issuer, found.Issuer, StringComparison.OrdinalIgnoreCase))?.Id;
+        if (seen is null || await ConsultationOf(seen, cancellation) is not { } view)
+        {
+            return;
+        }
+
+        // The dates come first, so that the work resumes with them.
+        if (!hearing.IsCancelled)
+        {
+            await Move(seen, view, HearingDates.Of(hearing, view.Profile.Kind), cancellation);
+        }
+
+        if (view.Profile.IsCancelled != hearing.IsCancelled)
+        {
+            Command command = new(Caller.System, $"hearing:{view.Id}:status:{view.Revision}", "");
+            await GrainFactory.Consultation(view.Id).SetCancelled(command, hearing.IsCancelled, cancellation);
+        }
     }
 
     /// <summary>Checks the pages of hearings with a future deadline once a day.</summary>
-    private async Task Follow(CancellationToken cancellation)
+    private async Task RecheckPages(CancellationToken cancellation)
     {
-        var due = await readModel.Query(
-            $"""
-            SELECT s.address AS address, s.consultation AS consultation FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
-            WHERE c.deadline > {Clock.Now()} AND s.looked < {Clock.Now() - recheckInterval} ORDER BY s.looked LIMIT {(long)FollowedAtOnce}
-            """,
-            row => (Address: new Uri(row.Text("address")), Id: new ConsultationId(row.Text("consultation"))), cancellation);
-        foreach (var (address, id) in due)
+        foreach (var seen in await seenHearings.ToRecheck(cancellation))
         {
-            if (await Page(address, cancellation) is { } page && HearingReader.DeadlineOf(page) is { } deadline
-                && Oslo.InstantOf(new(null, deadline)).Instant is { } at)
+            await seenHearings.Save(seen, cancellation);
+            var deadline = DeadlineOn(await Page(new(seen.Address), cancellation) ?? "");
+            if (deadline is not null && await ConsultationOf(seen, cancellation) is { } view)
             {
-                await Move(address, id, at, cancellation);
+                await Move(seen, view, new(deadline), cancellation);
             }
-
-            await store.Write([Statement.Of($"UPDATE hearing_seen SET looked = {Clock.Now()} WHERE address = {address.AbsoluteUri}")], Clock.Now(),
-                cancellation);
         }
     }
 
-    /// <summary>Moves the consultation's deadline when the issuer moves theirs. Until then, corrections by staff are kept.</summary>
-    private async Task Move(Uri address, ConsultationId id, DateTimeOffset deadline, CancellationToken cancellation)
+    /// <summary>The dates are stored last, so that a change that failed is tried again.</summary>
+    private async Task Move(SeenHearing seen, ConsultationView view, HearingDates dates, CancellationToken cancellation)
     {
-        var said = await readModel.Query(
-            $"SELECT deadline FROM hearing_seen WHERE address = {address.AbsoluteUri}", row => row.TimeOrNull("deadline"), cancellation);
-        if (said is not [{ } before] || before == deadline)
+        if (dates == seen.Dates)
         {
             return;
         }
 
-        await store.Write([Statement.Of($"UPDATE hearing_seen SET deadline = {deadline} WHERE address = {address.AbsoluteUri}")], Clock.Now(), cancellation);
-        var hearing = await GrainFactory.Consultation(id).Get(Caller.System, cancellation);
-        if (hearing.Succeeded && hearing.Value.Deadline != deadline && deadline > Clock.GetUtcNow())
+        var change = dates.ChangeSince(seen.Dates, Clock.Now());
+        Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
+        var moved = await GrainFactory.Consultation(view.Id).Change(command, null, change, cancellation);
+        if (moved.Succeeded)
         {
-            Command command = new(Caller.System, $"hearing:{id}:{deadline.UtcDateTime:O}:{hearing.Value.Revision}", "");
-            await GrainFactory.Consultation(id).Change(command, null, new(null, null, null, new Moment(deadline, null), null, null, null), cancellation);
+            await seenHearings.Save(seen with { Dates = dates }, cancellation);
         }
     }
 
-    /// <summary>The same for the time of an oral hearing, which a committee often sets later. Other kinds refuse it.</summary>
-    private async Task MoveSitting(FoundHearing hearing, CancellationToken cancellation)
+    private async Task<ConsultationView?> ConsultationOf(SeenHearing seen, CancellationToken cancellation)
     {
-        if (hearing.HeldAt is not { } heldAt || heldAt <= Clock.Now())
+        if (seen.Consultation is not { } id)
         {
-            return;
+            return null;
         }
 
-        var address = hearing.Address.AbsoluteUri;
-        var moved = await readModel.Query(
-            $"SELECT consultation FROM hearing_seen WHERE address = {address} AND (held_at IS NULL OR held_at <> {heldAt})",
-            row => row.IdOrNull<ConsultationId>("consultation"), cancellation);
-        if (moved is [{ } id])
-        {
-            Command command = new(Caller.System, $"hearing:{id}:held:{Clock.Now().UtcDateTime:O}", "");
-            await GrainFactory.Consultation(id).Change(command, null, ConsultationChange.None with { HeldAt = new(heldAt, null) }, cancellation);
-            await store.Write([Statement.Of($"UPDATE hearing_seen SET held_at = {heldAt} WHERE address = {address}")], Clock.Now(), cancellation);
-        }
+        return (await GrainFactory.Consultation(id).Get(Caller.System, cancellation)).Value;
     }
+
+    private static DateTimeOffset? DeadlineOn(string page) =>
+        HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantAt(local) : null;
 
     private async Task<string?> Page(Uri address, CancellationToken cancellation) =>
         await fetcher.Fetch(new(address, null, null, "text/html"), cancellation) is FetchResult.Content page ? Encoding.UTF8.GetString(page.Body.Span) : null;

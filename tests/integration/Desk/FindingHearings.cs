@@ -64,7 +64,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.DoesNotContain("fiskekvoter", person.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("tvang i barnevernet", person.Text, StringComparison.Ordinal);
         await person.Follow("Statsbudsjettet 2099");
-        Assert.Contains("fristen her er for å be om å få delta", person.Text, StringComparison.Ordinal);
+        Assert.Matches("be om å delta: .*17. februar 2099.*skriftlig notat: .*28. februar 2099", person.Text);
         await person.Press("Begynn å skrive");
         Assert.Matches($"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si", person.Text);
         await person.Open($"/desk/{centre}");

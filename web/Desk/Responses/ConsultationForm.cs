@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Consultations;
+using NetworkBackend.Web.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
@@ -27,10 +28,12 @@ internal static class ConsultationForm
             return WithNetwork(isOral ? form.Add(time).Add(day) : form);
         }
 
+        var notes = Field.Date(at.Site.Words.DeadlineForNotes, "notatfrist", profile.NotesDue);
         form.Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
             .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
             .Add(isOral ? time : null)
-            .Add(day);
+            .Add(day)
+            .Add(isOral ? notes with { IsRequired = profile.NotesDue is not null } : null);
         if (kind != JointTextKind.OpEd)
         {
             form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")

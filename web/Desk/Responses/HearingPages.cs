@@ -101,6 +101,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
         var isOral = model.Kind == JointTextKind.OralHearing;
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
+        var notesDue = DeadlineIn(request, profile.NotesDue, "notatfrist");
         Moment? settled = model.Hearing is { Response: ResponseState.Submitted } sent ? new(sent.Deadline, null) : null;
         if ((DeadlineIn(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled)) is not { } deadline)
         {
@@ -119,18 +120,24 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         ConsultationChange change = new(profile.Title, profile.Issuer, reference, deadline, profile.Documents, profile.Questions, null)
         {
             HeldAt = heldAt,
+            NotesDue = notesDue,
             Network = profile.Network,
             RemovesNetwork = profile.Network is null,
             Topics = profile.Topics,
         };
+        NewConsultation added = new(request.Organisation, profile, deadline, PlanRule.Usual)
+        {
+            HeldAt = heldAt,
+            NotesDue = notesDue,
+        };
         var saved = model.Hearing is not null ? await consultation.Change(request.Command(), edit.Expected, change, cancellation)
-            : await consultation.Discover(request.Command(), new(request.Organisation, profile, deadline, PlanRule.Usual) { HeldAt = heldAt }, cancellation);
+            : await consultation.Discover(request.Command(), added, cancellation);
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/svar/{it.Id}", "lagret"));
     }
 
     /// <summary>Returns the last minute of the chosen day; the known deadline, if it is on that day.</summary>
-    private static Moment? DeadlineIn(DeskRequest it, DateTimeOffset? known = null) =>
-        !DateTime.TryParseExact(it.Text("frist"), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? null
+    private static Moment? DeadlineIn(DeskRequest it, DateTimeOffset? known = null, string field = "frist") =>
+        !DateTime.TryParseExact(it.Text(field), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? null
         : known is { } same && NorwegianDates.Local(same).Date == day ? new Moment(same, null)
         : new Moment(null, day.AddHours(23).AddMinutes(59));
 

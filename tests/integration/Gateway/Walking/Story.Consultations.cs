@@ -58,6 +58,7 @@ internal sealed partial class Story
         var found = await leader.Post("/v1/consultations", new
         {
             kind = "oral-hearing", owner, title = "Statsbudsjettet", issuer = "Stortinget", deadline = "2099-10-08T12:00", heldAt = "2099-10-15T10:00",
+            notesDue = "2099-10-12T23:59",
         });
         var there = $"/v1/consultations/{found.Text("id")}";
         var response = $"{there}/response";

@@ -73,6 +73,18 @@ public class WritingOtherKinds
     }
 
     [Fact]
+    public void reminders_count_from_the_day_of_the_notes_and_signing_goes_on()
+    {
+        var signing = SigningOf(oral with { NotesDue = new(Deadline.AddDays(10), null) });
+        var late = Deadline.AddDays(11);
+        var reminded = signing.After(signing.Due(late));
+
+        Assert.Equal(Deadline.AddDays(3), signing.NextDue);
+        Assert.Equal("yes", Word(reminded.Judge(reminded.Says(Kbt), now: late)));
+        Assert.Equal("consultation.not_oral", Word(Discover(Found with { NotesDue = oral.Deadline })));
+    }
+
+    [Fact]
     public void publishes_agreed_notes_after_the_hearing()
     {
         var late = Deadline.AddDays(31);

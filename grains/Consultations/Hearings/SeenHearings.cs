@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Hearings;
+
+/// <summary>A hearing that was found in a list.</summary>
+/// <param name="Address">The URL that identifies it.</param>
+/// <param name="Consultation">The consultation that follows it; null if there is none.</param>
+/// <param name="Dates">What its issuer said last.</param>
+internal sealed record SeenHearing(string Address, ConsultationId? Consultation, HearingDates Dates);
+
+/// <summary>Stores which consultation follows each hearing.</summary>
+internal sealed class SeenHearings(IReadModel readModel, IEventStore store, TimeProvider clock) : ISingleton
+{
+    private const long CheckedAtOnce = 50;
+    private static readonly TimeSpan recheckInterval = TimeSpan.FromHours(23);
+
+    /// <summary>An issuer can extend a deadline after it has passed.</summary>
+    private static readonly TimeSpan latestExtension = TimeSpan.FromDays(30);
+
+    /// <summary>Null for a new hearing. A URL that an earlier release stored loses its tracking parameters.</summary>
+    public async Task<SeenHearing?> Find(FoundHearing hearing, CancellationToken cancellation)
+    {
+        var address = hearing.Address.AbsoluteUri;
+        var listed = hearing.Listed.AbsoluteUri;
+        var rows = await readModel.Query(
+            $"""
+            SELECT address, consultation, deadline, held_at, notes_due FROM hearing_seen
+            WHERE address IN ({address}, {listed})
+            """,
+            View, cancellation);
+        if (rows is [var only] && only.Address != address)
+        {
+            var rename = Statement.Of($"UPDATE hearing_seen SET address = {address} WHERE address = {listed}");
+            await store.Write([rename], clock.Now(), cancellation);
+            return only with { Address = address };
+        }
+
+        return rows.FirstOrDefault(it => it.Address == address);
+    }
+
+    /// <summary>The coming hearings whose pages were not read today. Stortinget has its dates in the list.</summary>
+    public Task<ImmutableArray<SeenHearing>> ToRecheck(CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT s.address AS address, s.consultation AS consultation, s.deadline AS deadline, s.held_at AS held_at,
+          s.notes_due AS notes_due
+        FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
+        WHERE c.deadline > {clock.Now()} AND s.looked < {clock.Now() - recheckInterval}
+          AND s.address NOT LIKE {HearingReader.Stortinget + "%"}
+        ORDER BY s.looked LIMIT {CheckedAtOnce}
+        """,
+        View, cancellation);
+
+    /// <summary>The consultation that somebody has registered for a new hearing; null if there is none.</summary>
+    public async Task<ConsultationId?> RegisteredFor(FoundHearing hearing, CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        var registered = await readModel.Query(
+            $"""
+            SELECT c.id AS id, c.profile AS profile, c.ready_by AS ready_by,
+              (SELECT COUNT(*) FROM hearing_seen s WHERE s.consultation = c.id) AS followed
+            FROM consultation_row c
+            WHERE c.ready_by > {now - latestExtension} AND c.kind <> {JointTextKind.OpEd.Word()}
+              AND (c.state <> 'closed' OR c.response = 'submitted' OR c.ready_by < {now})
+            ORDER BY c.registered, c.id
+            """,
+            row => new RegisteredHearing(
+                new(row.Text("id")),
+                JournalJson.Read<ConsultationProfile>(row.Text("profile")),
+                IsOver: row.Time("ready_by") < now,
+                IsFollowed: row.Long("followed") > 0),
+            cancellation);
+        return RegisteredHearing.Find(hearing, registered)?.Id;
+    }
+
+    public Task Save(SeenHearing hearing, CancellationToken cancellation)
+    {
+        var (deadline, heldAt, notesDue) = hearing.Dates;
+        var save = Statement.Of($"""
+            INSERT INTO hearing_seen (address, consultation, deadline, held_at, notes_due, looked)
+            VALUES ({hearing.Address}, {hearing.Consultation?.Value}, {deadline}, {heldAt}, {notesDue}, {clock.Now()})
+            ON CONFLICT (address) DO UPDATE SET deadline = excluded.deadline, held_at = excluded.held_at,
+              notes_due = excluded.notes_due, looked = excluded.looked
+            """);
+        return store.Write([save], clock.Now(), cancellation);
+    }
+
+    private static SeenHearing View(IRow row) => new(
+        row.Text("address"),
+        row.IdOrNull<ConsultationId>("consultation"),
+        new(row.TimeOrNull("deadline"), row.TimeOrNull("held_at"), row.TimeOrNull("notes_due")));
+}
