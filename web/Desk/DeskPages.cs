@@ -68,17 +68,26 @@ internal sealed class DeskPages(
             }
 
             it = it with { At = it.At with { Form = form } };
-            if (!page.NeedsRecentSignIn || !it.By.IsOldSession)
+            if (await HasProvenIdentity(page, it.By, cancellation))
             {
                 return await Do(page, it, cancellation);
             }
 
             await unsaved.Keep(it, cancellation);
-            return page.Method == "GET" ? await signIn.Confirm(it, cancellation)
-                : (await renderer.Desk<SessionExpiredPage>(it.At, it)) with { Status = 401 };
+            return await signIn.Confirm(page, it, cancellation) with { Status = StatusCodes.Status401Unauthorized };
         }
 
         return await Refuse(page, it);
+    }
+
+    private async Task<bool> HasProvenIdentity(DeskPage page, Caller by, CancellationToken cancellation)
+    {
+        if (!page.NeedsRecentSignIn || !by.IsOldSession)
+        {
+            return true;
+        }
+
+        return page.AcceptsMailedLink && await grains.MailedLinks.PermitsAnswer(by, cancellation);
     }
 
     private async Task<DeskResponse> Refuse(DeskPage page, DeskRequest request)

@@ -21,7 +21,7 @@ public enum MailTrouble
     /// <summary>They have all, as far as the mail server says.</summary>
     None,
 
-    /// <summary>The mail server has not accepted one for an hour. It is tried again.</summary>
+    /// <summary>The mail server has not accepted one for 15 minutes. It is tried again.</summary>
     Delayed,
 
     /// <summary>One did not arrive, and is not sent again.</summary>
@@ -35,7 +35,12 @@ public enum MailTrouble
 /// <param name="IsAvailable">False if the installation has no mail server configured.</param>
 /// <param name="Trouble">Whether the latest notifications arrived.</param>
 [GenerateSerializer, Immutable, Alias("mail-choice")]
-public sealed partial record MailChoice(MailPace Pace, string? Address, string Language, bool IsAvailable = false, MailTrouble Trouble = MailTrouble.None);
+public sealed partial record MailChoice(MailPace Pace, string? Address, string Language, bool IsAvailable = false, MailTrouble Trouble = MailTrouble.None)
+{
+    /// <summary>True if the person has confirmed the address with a mailed link. Ignored in requests.</summary>
+    [Id(0)]
+    public bool IsConfirmed { get; init; }
+}
 
 /// <summary>A participant who may not have an e-mail.</summary>
 /// <param name="Registration">Their registration.</param>

@@ -65,8 +65,18 @@ internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, Ma
         }
 
         var chosen = await readModel.Query(
-            $"SELECT pace, address, language FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}",
-            row => new MailChoice(MailFrequencyNames.Read(row.Text("pace")), row.TextOrNull("address"), row.Text("language"), post.IsOpen), cancellation);
+            $"""
+            SELECT pace, address, language, confirmed FROM attention
+            WHERE person = {person.Value} AND organisation = {organisation.Value}
+            """,
+            row => none with
+            {
+                Pace = MailFrequencyNames.Read(row.Text("pace")),
+                Address = row.TextOrNull("address"),
+                Language = row.Text("language"),
+                IsConfirmed = row.Bool("confirmed"),
+            },
+            cancellation);
         var trouble = await mails.Troubles([TaskMailer.RecipientOf(organisation, person)], cancellation);
         return chosen is [var choice] ? choice with { Trouble = trouble.Values.FirstOrDefault() } : none;
     }
@@ -88,10 +98,14 @@ internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, Ma
         var remember = Statement.Of($"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)
             VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(choice.Pace)}, {choice.Address}, {choice.Language}, {told})
-            ON CONFLICT (person, organisation) DO UPDATE SET pace = excluded.pace, address = excluded.address, language = excluded.language, told = excluded.told
+            ON CONFLICT (person, organisation) DO UPDATE SET pace = excluded.pace, address = excluded.address,
+              language = excluded.language, told = excluded.told,
+              confirmed = CASE WHEN attention.address = excluded.address THEN attention.confirmed ELSE FALSE END,
+              link = CASE WHEN attention.address = excluded.address THEN attention.link ELSE '' END
             """) with { Erases = true };
-        await store.Write([remember, MailQueue.Forget(TaskMailer.RecipientOf(organisation, person))], clock.Now(), cancellation);
-        return choice with { IsAvailable = post.IsOpen };
+        var forget = MailQueue.Forget(TaskMailer.RecipientOf(organisation, person), TaskMailer.Type);
+        await store.Write([remember, forget], clock.Now(), cancellation);
+        return await Mail(by, organisation, cancellation);
     }
 
     public async Task<ImmutableArray<UndeliveredMail>> Undelivered(ImmutableArray<RegistrationId> among, CancellationToken cancellation) =>

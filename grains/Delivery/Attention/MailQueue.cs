@@ -37,8 +37,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
         """);
 
-    /// <summary>Removes all messages to a recipient.</summary>
-    public static Statement Forget(string recipient) => Statement.Of($"DELETE FROM mail WHERE recipient = {recipient}");
+    /// <summary>Removes a recipient's message of one type, and those that were given up.</summary>
+    public static Statement Forget(string recipient, string type) =>
+        Statement.Of($"DELETE FROM mail WHERE recipient = {recipient} AND (type = {type} OR next IS NULL)");
 
     /// <summary>Removes the messages to people who were erased.</summary>
     public async Task Clean(CancellationToken cancellation)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Account;
@@ -20,6 +21,15 @@ internal static class AccountHelp
                     "Adressen til skrivebordet er nettstedets adresse med **/desk** bak.",
                     "Adressa til skrivebordet er adressa til nettstaden med **/desk** bak.",
                     "The address of the desk is the site’s address followed by **/desk**."]),
+            new(words["Signere uten passnøkkel", "Signere utan passnøkkel", "Sign without a passkey"],
+                words[
+                    "Sender nettstedet e-post, kan ledere bekrefte adressen sin rett etter at de har logget inn.",
+                    "Sender nettstaden e-post, kan leiarar stadfeste adressa si rett etter at dei har logga inn.",
+                    "If the site sends e-mail, leaders can confirm their address just after they sign in."],
+                words[
+                    $"Når du senere skal signere, velger du **{words.MailMeALink}**. Åpne den i samme nettleser.",
+                    $"Når du seinare skal signere, vel du **{words.MailMeALink}**. Opne henne i same nettlesar.",
+                    $"When you sign later, choose **{words.MailMeALink}**. Open it in the same browser."]),
             new(words[
                 "Logge ut en telefon du har mistet",
                 "Logge ut ein telefon du har mista",

@@ -19,6 +19,9 @@ public sealed record AccountModel(string? Name, ImmutableArray<KeyView> Sessions
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
 {
+    /// <summary>The button that saves the address, and mails the link that confirms it.</summary>
+    public const string ConfirmButton = "bekreft";
+
     private const int MostColleagues = 200;
 
     public static DeskMenuEntry Menu { get; } = new(11, "/meg", at => at.Words.Me) { Help = words => words.HelpWithAccount, IsMore = true, IsFor = _ => true };
@@ -28,7 +31,10 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         new("accountPage", "GET", "/desk/{organisation}/meg", Role.Reader, Show),
         new("askToMakePasskey", "POST", "/desk/{organisation}/meg/passnokkel/start", Role.Reader, AskForPasskey) { NeedsRecentSignIn = true },
         new("addPasskey", "POST", "/desk/{organisation}/meg/passnokkel", Role.Reader, AddPasskey) { NeedsRecentSignIn = true },
-        new("chooseMail", "POST", "/desk/{organisation}/meg/epost", Role.Reader, ChooseMail),
+        new("chooseMail", "POST", "/desk/{organisation}/meg/epost", Role.Reader, ChooseMail)
+        {
+            Buttons = [ConfirmButton],
+        },
         new("signOutElsewhere", "POST", "/desk/{organisation}/meg", Role.Reader, SignOutElsewhere),
     ];
 
@@ -46,7 +52,24 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     {
         MailChoice choice = new(it.Choice("epostvalg", MailPace.Never), it.Email("epost"), it.At.Words.Language);
         var chosen = await grains.Attention.ChooseMail(it.By, it.Organisation, choice, cancellation);
+        if (chosen.Succeeded && it.Button == ConfirmButton)
+        {
+            return await ConfirmAddress(it, cancellation);
+        }
+
         return chosen.Succeeded ? DeskResponse.To($"{it.At.Home}/meg", "lagret") : await Show(it.With(chosen.Refusal), cancellation);
+    }
+
+    private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
+    {
+        MailedLinkTarget target = new(MailedLinkPurpose.ConfirmAddress, request.At.Home);
+        var sent = await grains.MailedLinks.Send(request.By, target, cancellation);
+        if (!sent.Succeeded)
+        {
+            return await Show(request.With(sent.Refusal), cancellation);
+        }
+
+        return DeskResponse.To($"{request.At.Home}/meg", "adresselenke-sendt");
     }
 
     /// <summary>Starts the registration of a passkey.</summary>

@@ -8,6 +8,11 @@ internal static class AccountWords
     extension(DeskWords words)
     {
         public string Me => words["Meg", "Meg", "Me"];
+        public string YourMail => words["E-posten din", "E-posten din", "Your e-mail"];
+        public string SignByMail => words[
+            "Bekreft e-posten din nå, så kan du signere senere",
+            "Stadfest e-posten din no, så kan du signere seinare",
+            "Confirm your e-mail now, so that you can sign later"];
         public string MailTitle => words[
             "E-post når noe venter", "E-post når noko ventar", "E-mail when something is waiting"];
         public string IsAddressRight => words[

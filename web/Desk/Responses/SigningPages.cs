@@ -22,8 +22,12 @@ internal sealed class SigningPages(IGrainFactory grains, PageRenderer renderer) 
 {
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Show)) { NeedsRecentSignIn = true },
-        new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge)) { NeedsRecentSignIn = true },
+        new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Show)),
+        new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge))
+        {
+            NeedsRecentSignIn = true,
+            AcceptsMailedLink = true,
+        },
     ];
 
     private async Task<DeskResponse> Show(DeskRequest it, ConsultationId id, CancellationToken cancellation)

@@ -11,5 +11,54 @@ internal sealed class SignInMessages : IDeskMessages
         new("innlogget", "Du er logget inn.", "Du er logga inn.", "You are signed in."),
         new("innlogget-delt", "Du er logget inn.", "Du er logga inn.", "You are signed in."),
         new("ute", "Du er logget ut.", "Du er logga ut.", "You are signed out."),
+        new(
+            "adresselenke-sendt",
+            "Vi sender deg en e-post. Åpne lenken i denne nettleseren innen 15 minutter.",
+            "Vi sender deg ein e-post. Opne lenka i denne nettlesaren innan 15 minutt.",
+            "We are sending you an e-mail. Open the link in this browser within 15 minutes."),
+        new(
+            "adresse-bekreftet",
+            "E-postadressen er bekreftet.",
+            "E-postadressa er stadfesta.",
+            "Your e-mail address is confirmed."),
+        new(
+            "svarlenke-sendt",
+            "Svaret er ikke sendt ennå. Du får en lenke på e-post. Åpne den her innen 15 minutter.",
+            "Svaret er ikkje sendt enno. Du får ei lenke på e-post. Opne henne her innan 15 minutt.",
+            "Your answer is not sent yet. You will get a link by e-mail. Open it here within 15 minutes."),
+        new(
+            "kan-svare",
+            "Ett steg igjen: Se over svaret under teksten, og send det innen 15 minutter.",
+            "Eitt steg att: Sjå over svaret under teksten, og send det innan 15 minutt.",
+            "One step is left: check your answer below the text, and send it within 15 minutes."),
+    ];
+
+    public ImmutableArray<DeskMessage> Refusals =>
+    [
+        new(
+            "mail.link_unavailable",
+            "Du kan ikke få lenke på e-post her. Logg inn på nytt i stedet.",
+            "Du kan ikkje få lenke på e-post her. Logg inn på nytt i staden.",
+            "You cannot get a link by e-mail here. Sign in again instead."),
+        new(
+            "mail.sign_in_again",
+            "Logg inn på nytt med passnøkkel eller lenke før du bekrefter adressen.",
+            "Logg inn på nytt med passnøkkel eller lenke før du stadfestar adressa.",
+            "Sign in again with a passkey or a link before you confirm the address."),
+        new(
+            "mail.unconfirmed",
+            "E-postadressen er ikke bekreftet. Logg inn på nytt, og bekreft den under Meg.",
+            "E-postadressa er ikkje stadfesta. Logg inn på nytt, og stadfest henne under Meg.",
+            "Your e-mail address is not confirmed. Sign in again, and confirm it under Me."),
+        new(
+            "mail.link_ended",
+            "Lenken er brukt eller for gammel. Bruk den nyeste e-posten, eller be om en ny lenke.",
+            "Lenka er brukt eller for gammal. Bruk den nyaste e-posten, eller be om ei ny lenke.",
+            "The link is used or too old. Use the newest e-mail, or ask for a new link."),
+        new(
+            "mail.link_of_other_session",
+            "Lenken virker bare i nettleseren der du ba om den. Kopier den, og åpne den der.",
+            "Lenka verkar berre i nettlesaren der du bad om henne. Kopier henne, og opne henne der.",
+            "The link works only in the browser where you asked for it. Copy it, and open it there."),
     ];
 }

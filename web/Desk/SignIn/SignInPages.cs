@@ -4,6 +4,7 @@ using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignIn;
@@ -26,7 +27,14 @@ public sealed record SignInModel(string Code, string Wanted)
 /// <summary>The model of the page that asks for a recent sign-in.</summary>
 /// <param name="Wanted">The path to return to.</param>
 /// <param name="HasPasskey">True if the caller has a passkey for this organisation.</param>
-public sealed record ConfirmModel(string Wanted, bool HasPasskey);
+public sealed record ConfirmModel(string Wanted, bool HasPasskey)
+{
+    /// <summary>True if the caller has typed an answer to a joint text, which is kept.</summary>
+    public bool HasAnswer { get; init; }
+
+    /// <summary>The confirmed address that a link can be sent to; null if no link would help.</summary>
+    public string? Address { get; init; }
+}
 
 /// <summary>Sign-in, choice of organisation, and sign-out.</summary>
 internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
@@ -86,8 +94,27 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
-    public async Task<DeskResponse> Confirm(DeskRequest it, CancellationToken cancellation) =>
-        (await renderer.Desk<ConfirmPage>(it.At, new ConfirmModel(it.Path, !(await passkeys.Of(it.By, cancellation)).IsEmpty))) with { Status = 401 };
+    public async Task<DeskResponse> Confirm(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    {
+        ConfirmModel model = new(request.Path, HasPasskey: !(await passkeys.Of(request.By, cancellation)).IsEmpty);
+        if (page.Method == "GET")
+        {
+            return await renderer.Desk<ConfirmPage>(request.At, model);
+        }
+
+        if (!page.AcceptsMailedLink || FormOrigin.In(request) is not { } origin)
+        {
+            return await renderer.Desk<SessionExpiredPage>(request.At, request);
+        }
+
+        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        return await renderer.Desk<ConfirmPage>(request.At, model with
+        {
+            Wanted = origin.Page,
+            HasAnswer = true,
+            Address = mail is { IsAvailable: true, IsConfirmed: true } ? mail.Address : null,
+        });
+    }
 
     /// <summary>Starts a sign-in with a passkey. Only one for the same organisation can confirm a session.</summary>
     private async Task<DeskResponse> AskForPasskey(DeskRequest it, CancellationToken cancellation)

@@ -36,8 +36,8 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>A link to what the organisation has just said yes to; null for none.</summary>
     public (string Address, string Label)? Accepted { get; init; }
 
-    /// <summary>The caller's address, if notifications did not arrive there.</summary>
-    public string? UnreachedAddress { get; init; }
+    /// <summary>The caller's e-mail preferences.</summary>
+    public MailChoice? Mail { get; init; }
 
     /// <summary>The offerings that the centre is asked about, so that somebody can confirm them here.</summary>
     public ImmutableDictionary<OfferingId, OfferingFacts> Offerings { get; init; } = ImmutableDictionary<OfferingId, OfferingFacts>.Empty;
@@ -96,7 +96,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
         return await renderer.Desk<TasksPage>(it.At, new TaskListModel(shown, unseen, offersPasskey)
         {
-            UnreachedAddress = mail.Trouble == MailTrouble.Failed ? mail.Address : null,
+            Mail = mail,
             Answers = await Answers(it, shown, cancellation), Offerings = await Offerings(it, shown, cancellation),
             Further = tasks.Value.Length - shown.Length,
             Networks = networks,

@@ -1,0 +1,127 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Silo;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>A gateway whose sessions a test can make old.</summary>
+public sealed class AgeingSessions : RunningGateway
+{
+    internal SetClock Clock { get; } = new(TestClock.Now);
+
+    protected override void Add(IServiceCollection services) => Clock.Set(services);
+}
+
+[Trait("Size", "rest")]
+public class SigningWithAMailedLink(AgeingSessions gateway) : IClassFixture<AgeingSessions>
+{
+    private const string Objection = "Tilskuddet er for lavt.";
+
+    [Fact]
+    public async Task a_sole_leader_sends_the_typed_answer_and_gains_nothing_else()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await LeaderOfYesterday(centre);
+        var cookies = leader.Cookies;
+        var text = await Answer(leader, centre);
+        await leader.Press("Send meg en lenke");
+        var link = await LastLink(centre);
+
+        await leader.Open(link);
+        await leader.Press("Ja, det er meg");
+        await leader.Press("Gi svar");
+
+        var response = await gateway.Operator.Get($"{text}/response");
+        Assert.Contains("\"dissent\"", response.Json.GetRawText(), StringComparison.Ordinal);
+        Assert.Contains(Objection, leader.Text, StringComparison.Ordinal);
+        Assert.Equal(cookies, leader.Cookies);
+        await leader.Open($"/desk/{centre}/innsyn");
+        Assert.Equal(401, leader.Status);
+        Assert.DoesNotContain("Send meg en lenke", leader.Text, StringComparison.Ordinal);
+        await leader.Open(link);
+        Assert.Contains("Lenken er brukt", leader.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task opening_the_link_or_sending_a_wrong_code_permits_nothing()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await LeaderOfYesterday(centre);
+        await Answer(leader, centre);
+        await leader.Press("Send meg en lenke");
+        using Visitor mailProgram = new(gateway.Public.Http.BaseAddress!);
+
+        await mailProgram.Open(await LastLink(centre));
+        await leader.Open(await LastLink(centre));
+        await leader.Press("Ja, det er meg", ("kode", "feil"));
+        await Answer(leader, centre);
+
+        Assert.Contains("bare i nettleseren der du ba om den", mailProgram.Text, StringComparison.Ordinal);
+        Assert.Equal(401, leader.Status);
+    }
+
+    [Theory, InlineData("", true), InlineData("ny-", false)]
+    public async Task only_a_changed_address_ends_the_confirmation_and_the_link(string prefix, bool holds)
+    {
+        var centre = await gateway.Centre();
+        using var leader = await LeaderOfYesterday(centre);
+        await Answer(leader, centre);
+        await leader.Press("Send meg en lenke");
+        var link = await LastLink(centre);
+
+        await leader.Open($"/desk/{centre}/meg");
+        await leader.Press("Lagre", ("epost", prefix + AddressOf(centre)));
+
+        await leader.Open(link);
+        Assert.Equal(holds, leader.Text.Contains("Ja, det er meg", StringComparison.Ordinal));
+        await Answer(leader, centre);
+        Assert.Equal(holds, leader.Text.Contains("Send meg en lenke", StringComparison.Ordinal));
+    }
+
+    private static string AddressOf(string centre) => $"{centre}@senteret.example";
+
+    /// <summary>She confirmed her address on the first page after the sign-in.</summary>
+    private async Task<Visitor> LeaderOfYesterday(string centre)
+    {
+        var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Press("Bekreft adressen", ("epost", AddressOf(centre)), ("epostvalg", "Never"));
+        await leader.Open(await LastLink(centre));
+        await leader.Press("Ja, det er meg");
+        gateway.Clock.Now += TimeSpan.FromHours(13);
+        return leader;
+    }
+
+    /// <summary>Answers a new text, and returns its path in the API.</summary>
+    private async Task<string> Answer(Visitor leader, string centre)
+    {
+        var api = gateway.Operator;
+        var hearing = new { owner = centre, title = "Tilskudd", issuer = "HOD", deadline = "2099-03-01T12:00" };
+        var id = (await api.Post("/v1/consultations", hearing)).Text("id");
+        var text = $"/v1/consultations/{id}";
+        var response = new
+        {
+            lead = centre,
+            centres = new[] { await gateway.Centre() },
+            quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+            sections = new[] { new { title = "Tilskudd", text = "Behold det." } },
+        };
+        (await api.Post($"{text}/open", null)).IsStatus(200);
+        (await api.Post($"{text}/response", response)).IsStatus(201);
+        (await api.Post($"{text}/response/freeze", null)).IsStatus(200);
+        (await api.Post($"{text}/response/signing", null)).IsStatus(200);
+
+        await leader.Open($"/desk/{centre}/svar/{id}/signer");
+        await leader.Press("Gi svar", ("svar", "Dissent"), ("ord", Objection));
+        return text;
+    }
+
+    private async Task<string> LastLink(string centre)
+    {
+        // Twice, because the first may only wait for a round that had begun before.
+        var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
+        await mailer.Start(CancellationToken.None);
+        await mailer.Start(CancellationToken.None);
+        var mail = gateway.Post.Sent.Last(it => it.Address == AddressOf(centre));
+        return new Uri(mail.Text.Split('\n')[1]).PathAndQuery;
+    }
+}
