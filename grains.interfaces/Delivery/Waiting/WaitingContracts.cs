@@ -165,7 +165,7 @@ public static class WaitingTypes
     /// <summary>See that another organiser has moved or cancelled an activity, or changed its format.</summary>
     public const string Reshaped = "activity.reshaped";
 
-    /// <summary>Call people who are offered a seat and have no e-mail address that works.</summary>
+    /// <summary>Call people who are offered a seat and have not been reached by e-mail.</summary>
     public const string Call = "activity.call";
 
     /// <summary>Call participants who may not have got an e-mail about the activity.</summary>

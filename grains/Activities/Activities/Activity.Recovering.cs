@@ -49,6 +49,13 @@ internal sealed partial record Activity
         return Recorded(given);
     }
 
+    /// <summary>Begins the offers again that run out before their e-mail has left.</summary>
+    public Decision<ActivityEvent> RenewOffers(IReadOnlyCollection<RegistrationId> unsent, DateTimeOffset now)
+    {
+        var expiring = Seats.EndedBy(now).Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
+        return RenewAnswers(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
+    }
+
     private Decision<ActivityEvent> ConfirmSchedule(bool isEntered, DateTimeOffset now) =>
         Doubts.IsScheduleLost && isEntered ? new ScheduleConfirmed(now) : Decision.AlreadySo;
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Journals;
 using NetworkBackend.Shared.Journals;
@@ -29,6 +30,29 @@ internal sealed partial class ActivityGrain
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
             var mail = ParticipantMail.Tell(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
             return decision with { Personal = [.. marks, .. mail] };
+        }
+    }
+
+    private async Task RenewUnsentOffers(DateTimeOffset now, CancellationToken cancellation)
+    {
+        var offers = Journal.Durable.State.Seats.EndedBy(now).Where(it => it.State == RegistrationState.Offered);
+        if (!offers.Any())
+        {
+            return;
+        }
+
+        var mails = await GrainFactory.Attention.Undelivered([.. offers.Select(it => it.Id)], cancellation);
+        var unsent = mails.Where(it => it.Trouble == MailTrouble.Delayed).Select(it => it.Registration).ToArray();
+        if (unsent.Length == 0)
+        {
+            return;
+        }
+
+        Command command = new(Caller.System, $"{Id}:unsent@{Journal.Durable.Version}", "");
+        var outcome = await Record(command, it => it.RenewOffers(unsent, now), AppendExtras.Silent, cancellation);
+        if (!outcome.Succeeded)
+        {
+            throw StorageException.Contended();
         }
     }
 }

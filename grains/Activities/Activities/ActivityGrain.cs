@@ -248,6 +248,7 @@ internal sealed partial class ActivityGrain(
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         var now = Clock.Now();
+        await RenewUnsentOffers(now, cancellation);
         Command command = new(Caller.System, $"{Id}:due@{Journal.Durable.Version}", "") { IsExpiry = true };
         var erased = RegistrantErasure.Of(Journal.Durable.State.Due(now));
         var messages = erased.IsOfAll ? await DeleteMessages(cancellation) : [];

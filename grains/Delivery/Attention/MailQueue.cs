@@ -142,6 +142,10 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             row => new ActivityId(row.Text("id")), cancellation);
     }
 
+    /// <summary>When the oldest message that is still tried was queued; null if there is none.</summary>
+    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation) => (await readModel.Query(
+        $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL", row => row.TimeOrNull("at"), cancellation)).Single();
+
     /// <summary>True if the recipient will hear of a change anyway.</summary>
     public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation) => !(await readModel.Query(
         $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL", row => row.Text("type"), cancellation)).IsEmpty;

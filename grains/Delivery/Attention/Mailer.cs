@@ -4,7 +4,9 @@ namespace NetworkBackend.Attention;
 
 /// <summary>Queues and sends e-mail, every minute and when somebody is waiting for a message.</summary>
 [GrainType("mailer")]
-internal sealed class Mailer(MailWriters writers, MailDelivery delivery, IMailSender post, TimeProvider clock) : PollingGrain(clock), IMailerGrain
+internal sealed class Mailer(
+    MailWriters writers, MailDelivery delivery, MailMetrics metrics, IMailSender post, TimeProvider clock)
+    : PollingGrain(clock), IMailerGrain
 {
     /// <summary>How long a round waits for the mail server. What takes longer goes on beside the next rounds.</summary>
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(5);
@@ -27,8 +29,11 @@ internal sealed class Mailer(MailWriters writers, MailDelivery delivery, IMailSe
     public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) => Task.FromResult(delivery.Trouble);
 
     /// <summary>Lets the mail server answer for what it has, so that nobody gets a message again after a restart.</summary>
-    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        Wait(delivery.Finish(), lastPatience, cancellationToken);
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        metrics.Reset();
+        return Wait(delivery.Finish(), lastPatience, cancellationToken);
+    }
 
     protected override async Task Poll(CancellationToken cancellation)
     {
@@ -39,6 +44,7 @@ internal sealed class Mailer(MailWriters writers, MailDelivery delivery, IMailSe
             {
                 await writers.Queue(cancellation);
                 await Wait(delivery.Run(), patience, cancellation);
+                await metrics.Measure(cancellation);
             }
         }
         while (_isAsked);

@@ -65,6 +65,7 @@ internal sealed class SignUpMailer(
             if (next is [.., var last])
             {
                 // Of several notifications of one type, the last one counts: the message says how things are when it is sent.
+                // A renewed offer keeps its attempts, or a full mailbox would hold the seat for ever.
                 await store.Write(
                     [
                         Statement.Of($"""
@@ -72,6 +73,7 @@ internal sealed class SignUpMailer(
                             SELECT n.registration, n.type, MAX(n.at), 0, MAX(n.at) FROM registration_notice n JOIN registrant r ON r.registration = n.registration
                             WHERE (n.seq, n.registration) > ({seq}, {registration}) AND n.seq <= {last} AND r.email IS NOT NULL GROUP BY n.registration, n.type
                             ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
+                            WHERE mail.type <> {SignUpMail.Offered} OR mail.next IS NULL
                             """),
                         Statement.Of($"UPDATE mail_position SET seq = {last}, registration = {AfterAll} WHERE name = {Registrations}"),
                     ],

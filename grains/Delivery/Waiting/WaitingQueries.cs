@@ -232,7 +232,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         {
             var offered = (await GrainFactory.Activity(activity.Id).Registrations(editor, RegistrationState.Offered, null, Most, cancellation)).Value;
             var unreached = offered.IsDefaultOrEmpty ? [] : (await GrainFactory.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation))
-                .Where(it => it.Trouble == MailTrouble.Failed).Select(it => it.Registration).ToHashSet();
+                .Select(it => it.Registration).ToHashSet();
             if (!offered.IsDefaultOrEmpty && offered.Where(it => !it.IsFromBefore && (!post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id)))
                 .Min(it => it.OfferExpires) is { } until)
             {

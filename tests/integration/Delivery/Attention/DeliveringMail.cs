@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Activities;
 using NetworkBackend.Attention;
+using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
@@ -178,6 +179,68 @@ public class DeliveringMail
         Assert.DoesNotContain(tasks, it => it.Type == "activity.unheard");
     }
 
+    [Theory, OnDatabases]
+    public async Task an_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_ring(DatabaseKind kind)
+    {
+        await using var database = await DemoDatabase.Fresh(kind, Noon);
+        await using var silo = await Begin(database, seats: 1);
+        await OfferToEva(silo, MailFault.Server);
+        Assert.False(await IsAskedToRing(silo));
+
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromMinutes(20)));
+        Assert.True(await IsAskedToRing(silo));
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
+        Assert.Equal(4, silo.Get<MailMetrics>().Age.Days);
+
+        post.Refused.Clear();
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
+        Assert.False(await IsAskedToRing(silo));
+        Assert.Equal(TimeSpan.Zero, silo.Get<MailMetrics>().Age);
+        Assert.False(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
+    }
+
+    [Fact]
+    public async Task a_full_mailbox_holds_an_offered_seat_only_until_its_mail_is_given_up()
+    {
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var silo = await Begin(database, seats: 1);
+        await OfferToEva(silo, MailFault.Message);
+
+        var hours = 0;
+        while (hours < 10 * 24 && await IsOfferedAfter(silo, TimeSpan.FromHours(6)))
+        {
+            hours += 6;
+        }
+
+        Assert.InRange(hours, 5 * 24, 9 * 24);
+    }
+
+    private async Task OfferToEva(SiloHost silo, MailFault fault)
+    {
+        var ola = await SignUp(silo, Ola);
+        await SignUp(silo, Eva);
+        await Round(silo);
+        post.Refused[Eva] = fault;
+        Assert.True((await silo.Grains.Activity(id).Cancel(new(Editor(Sagatun), "cancel", ""), ola, none)).Succeeded);
+        await Round(silo);
+    }
+
+    private async Task<bool> IsOfferedAfter(SiloHost silo, TimeSpan time)
+    {
+        clock.Now += time;
+        var activity = silo.Grains.Activity(id);
+        await activity.AsReference<IActsWhenDue>().Act(none);
+        await Round(silo);
+        return (await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value is [_];
+    }
+
+    private static async Task<bool> IsAskedToRing(SiloHost silo)
+    {
+        var tasks = await silo.Grains.WaitingQueries.List(Editor(Sagatun), Sagatun, null, 50, none);
+        return tasks.Value.Any(it => (it.Type, it.Activity) == ("activity.call", id));
+    }
+
     private int TriesFor(string address) => post.Tried.Count(it => it == address);
 
     /// <summary>Twice, because the first may only wait for a round that had begun before.</summary>
@@ -190,13 +253,13 @@ public class DeliveringMail
     private static async Task<RegistrationId> SignUp(SiloHost silo, string address) => (await silo.Grains.Activity(id).SignUp(
         new(Caller.Public, address, ""), Come() with { Details = new(address.Split('@')[0], address, null, null, null) }, none)).Value!.Id;
 
-    private async Task<SiloHost> Begin(FreshDatabase database)
+    private async Task<SiloHost> Begin(FreshDatabase database, int seats = 50)
     {
         var silo = await SiloHost.Start(database, with: Set);
         var there = silo.Grains.Activity(id);
         NewActivity activity = Conference with
         {
-            Organisers = [], Format = ActivityFormat.Physical, Pools = new(new(50, []), null, null), Time = new(new(Starts, null), new(Ends, null), null),
+            Organisers = [], Format = ActivityFormat.Physical, Pools = new(new(seats, []), null, null), Time = new(new(Starts, null), new(Ends, null), null),
         };
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);

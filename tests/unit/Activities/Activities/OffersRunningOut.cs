@@ -40,6 +40,14 @@ public class OffersRunningOut
     }
 
     [Fact]
+    public void only_an_unsent_offer_is_renewed_and_not_after_the_start()
+    {
+        Assert.Equal(end.AddHours(48), offered.After(it => it.RenewOffers([Id(2)], end)).Of(2).OfferUntil);
+        Assert.Equal("so", Word(offered.RenewOffers([Id(3)], end)));
+        Assert.Equal("so", Word(offered.RenewOffers([Id(2)], Starts)));
+    }
+
+    [Fact]
     public void run_out_once()
     {
         var over = offered.After(it => it.Due(end));
