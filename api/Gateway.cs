@@ -22,6 +22,7 @@ using NetworkBackend.Api.Pictures;
 using NetworkBackend.Api.Push;
 using NetworkBackend.Api.Site;
 using NetworkBackend.Api.Site.Outages;
+using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Api.Webhooks;
 using NetworkBackend.Changes;
 using NetworkBackend.Files;
@@ -76,6 +77,11 @@ internal static class Gateway
     {
         if (app.Services.GetRequiredService<GatewayOptions>().TrustedProxies.Count > 0)
         {
+            if (app.Services.GetService<StartOptions>()?.PublicAddress is { } publicAddress)
+            {
+                app.UseMiddleware<ProxyHeadersMiddleware>(publicAddress);
+            }
+
             app.UseForwardedHeaders();
         }
 

@@ -30,6 +30,7 @@ internal static class ProcessStart
         StartOptions? options = null;
         try
         {
+            SystemPackages.Require();
             (options, var gateway) = OptionReader.Read(arguments, Environment.GetEnvironmentVariables());
             _ = options.HasSilo ? options.Silo.DatabaseName : null;
             if (MaintenanceCommand.Of(options) is { } command)

@@ -38,7 +38,8 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
         }
 
         const string form = "--smtp must be like smtps://user:password@smtp.example.org?from=nettverk@example.org";
-        if (!Uri.TryCreate(setting, UriKind.Absolute, out var address) || address.Scheme is not ("smtp" or "smtps") || address.Host.Length == 0)
+        if (!Uri.TryCreate(WithEncodedAccount(setting), UriKind.Absolute, out var address)
+            || address.Scheme is not ("smtp" or "smtps") || address.Host.Length == 0)
         {
             throw new SiloRefusedException($"{form}.");
         }
@@ -52,4 +53,26 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
     }
 
     public IMailConnection Connect() => new MailConnection(this);
+
+    /// <summary>The user is often an e-mail address, so the last @ before the sender ends the account.</summary>
+    private static string WithEncodedAccount(string setting)
+    {
+        var start = setting.IndexOf("://", StringComparison.Ordinal) + "://".Length;
+        var end = setting.Split(["?from=", "&from="], StringSplitOptions.None)[0].LastIndexOf('@');
+        if (end < start)
+        {
+            return setting;
+        }
+
+        var account = setting[start..end];
+        if (account.AsSpan().ContainsAny("#/?"))
+        {
+            throw new SiloRefusedException(
+                "The user and the password in --smtp must be percent-encoded: "
+                + "write %23 for #, %2F for /, %3F for ? and %25 for %. The sender follows as ?from=address.");
+        }
+
+        var parts = account.Split(':', 2).Select(it => Uri.EscapeDataString(Uri.UnescapeDataString(it)));
+        return $"{setting[..start]}{string.Join(':', parts)}{setting[end..]}";
+    }
 }

@@ -42,6 +42,8 @@ public class RefusingToStart
 
     [Theory]
     [InlineData("NETWORK_PROT", "1", "Unknown environment variable 'NETWORK_PROT'")]
+    [InlineData("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "1", "Install the package libicu")]
+    [InlineData("TZDIR", "/nonexistent", "Install the package tzdata")]
     [InlineData("NETWORK_DRAIN_SECONDS", "many", "NETWORK_DRAIN_SECONDS must be a whole number")]
     [InlineData("NETWORK_JOURNAL_KEY", "abc", "The journal key must be 64 hex digits")]
     [InlineData("NETWORK_TRUSTED_PROXIES", "10.0.0.0/8,next door", "NETWORK_TRUSTED_PROXIES")]

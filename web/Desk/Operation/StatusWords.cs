@@ -9,6 +9,11 @@ internal static class StatusWords
 {
     extension(DeskWords words)
     {
+        public string ProxyOmits(string header) => words[
+            $"Proxyen sender ikke med headeren {header}. Private lenker og feeder får derfor feil adresse.",
+            $"Proxyen sender ikkje med headeren {header}. Private lenker og feedar får difor feil adresse.",
+            $"The proxy does not pass the header {header}, so private links and feeds get the wrong address."];
+
         public string StateOfServers => words["Servere og database", "Tenarar og database", "Servers and database"];
         public string OnlyTheStatus => words[
             "Sentre og nøkler kan ikke vises nå. Last siden på nytt om litt.",

@@ -163,5 +163,27 @@ public class SendingMail
     [Fact] public void needs_an_address_for_its_links() =>
         Assert.Throws<SiloRefusedException>(() => MailServer.Of("smtp://a%40b.example:c@smtp.example.org", null));
 
+    [Theory]
+    [InlineData("post@example.org:hemmelig", "hemmelig"), InlineData("post%40example.org:a%23b%2F%25", "a#b/%")]
+    [InlineData("post@example.org:p@ss:ord", "p@ss:ord"), InlineData("post@example.org:abcd efgh", "abcd efgh")]
+    [InlineData(@"post@example.org:blå\[bær]100%", @"blå\[bær]100%")]
+    public void an_account_can_be_an_address(string account, string password)
+    {
+        var server = (MailServer)MailServer.Of($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
+
+        Assert.Equal(["post@example.org", password], server.User);
+        Assert.Equal(("smtp.example.org:465", "fra@example.org"), (server.Address.Authority, server.From.Address));
+    }
+
+    [Theory, InlineData("hemmelig#1"), InlineData("25/hemmelig"), InlineData("587?hemmelig")]
+    public void a_password_that_needs_encoding_is_refused_without_being_shown(string password)
+    {
+        var setting = $"smtp://post@example.org:{password}@smtp.example.org";
+        var message = Assert.Throws<SiloRefusedException>(() => MailServer.Of(setting, site)).Message;
+
+        Assert.Contains("percent-encoded", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hemmelig", message, StringComparison.Ordinal);
+    }
+
     [Fact] public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsOpen);
 }
