@@ -1,5 +1,6 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using NetworkBackend.Html.Converting;
 using NetworkBackend.Html.Reading;
 
 namespace NetworkBackend.Html;
@@ -94,6 +95,11 @@ internal static class HtmlSanitizer
                 writer.SeparateLines();
                 Write(element, writer, depth, linksAddresses);
                 writer.SeparateLines();
+                break;
+            case IElement { LocalName: not ("sup" or "sub") } element when HtmlStyle.Shift(element) is { } shift:
+                writer.Open(shift, attributes: []);
+                Write(element, writer, depth + 1, linksAddresses);
+                writer.Close(shift);
                 break;
             case IElement element when !HtmlAllowlist.IsDroppedWhole(element):
                 Write(element, writer, depth, linksAddresses);

@@ -14,6 +14,17 @@ internal static class HtmlStyle
     public static bool IsStruck(IElement element) =>
         element.LocalName is "s" or "strike" or "del" || (Says(element, "line-through") && Says(element, "text-decoration"));
 
+    /// <summary>Returns <c>sup</c> for raised text, <c>sub</c> for lowered text, and otherwise null.</summary>
+    public static string? Shift(IElement element) => element.LocalName switch
+    {
+        "sup" or "sub" => element.LocalName,
+        not ("span" or "a" or "font" or "small" or "b" or "strong" or "i" or "em") => null,
+        _ when Says(element, "vertical-align:super") => "sup",
+        _ when Says(element, "vertical-align:sub") => "sub",
+        _ when element.ClassList.Contains("MsoFootnoteReference") && element.TextContent is not ['[', ..] => "sup",
+        _ => null,
+    };
+
     /// <summary>True for a paragraph that Word shows as a heading or a title.</summary>
     public static bool IsHeading(IElement element) =>
         element.GetAttribute("role") == "heading" || element.ClassList.Contains("MsoTitle")
@@ -29,6 +40,10 @@ internal static class HtmlStyle
 
     private static int? Number(string? text) => byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private static bool Says(IElement element, string style) =>
-        element.GetAttribute("style")?.Replace(" ", "", StringComparison.Ordinal).Contains(style, StringComparison.OrdinalIgnoreCase) == true;
+    /// <summary>Word breaks long lines, also within a style.</summary>
+    private static bool Says(IElement element, string style)
+    {
+        var written = element.GetAttribute("style")?.ReplaceLineEndings("").Replace(" ", "", StringComparison.Ordinal);
+        return written?.Contains(style, StringComparison.OrdinalIgnoreCase) == true;
+    }
 }

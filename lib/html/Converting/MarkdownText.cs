@@ -45,6 +45,9 @@ internal sealed partial class MarkdownText(Uri? at)
 
     private bool _isInLink;
 
+    /// <summary>The <see cref="HtmlStyle.Shift"/> of the current text.</summary>
+    private string? _shift;
+
     public IReadOnlyList<TextBlock> Blocks
     {
         get
@@ -67,13 +70,16 @@ internal sealed partial class MarkdownText(Uri? at)
         switch (node)
         {
             case IText text:
-                Text(text.Data);
+                Text(ShiftedDigits.Of(text.Data, _shift));
                 break;
             case IElement element when depth >= Deepest:
                 Text(element.TextContent);
                 break;
             case IElement element when !nothingToRead.Contains(element.LocalName) && !HtmlStyle.IsHidden(element):
+                var outer = _shift;
+                _shift = HtmlStyle.Shift(element) ?? outer;
                 Struck(element, depth);
+                _shift = outer;
                 break;
         }
     }

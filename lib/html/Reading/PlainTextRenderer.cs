@@ -17,6 +17,9 @@ internal sealed class PlainTextRenderer
 
     private int _struckOut;
 
+    /// <summary>The open <c>sup</c> or <c>sub</c>. Null after a letter, so that the search finds "CO2".</summary>
+    private string? _shift;
+
     /// <summary>The position after the number of the current item; the item's text continues on the same line.</summary>
     private int _item = -1;
 
@@ -38,7 +41,7 @@ internal sealed class PlainTextRenderer
             }
             else
             {
-                words.Say(WebUtility.HtmlDecode(safeHtml[at..end]));
+                words.Say(ShiftedDigits.Of(WebUtility.HtmlDecode(safeHtml[at..end]), words._shift));
             }
 
             at = end;
@@ -57,6 +60,12 @@ internal sealed class PlainTextRenderer
                 break;
             case "/del" or "/s":
                 _struckOut--;
+                break;
+            case "sup" or "sub" when _text.Length == 0 || !char.IsLetter(_text[^1]):
+                _shift = tag.ToString();
+                break;
+            case "/sup" or "/sub":
+                _shift = null;
                 break;
             case "ol":
                 Line();

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
+using NetworkBackend.Html;
 
 namespace NetworkBackend.Sources.Reading.Markup;
 
@@ -36,11 +37,16 @@ internal static partial class FeedHeading
     {
         StringBuilder text = new();
         MarkupReader reader = new(html, new(), asHtml: true);
+        string? shift = null;
         while (reader.Next() is { } token)
         {
             if (token.Kind == MarkupKind.Text)
             {
-                text.Append(token.Value);
+                text.Append(ShiftedDigits.Of(token.Value, shift));
+            }
+            else if (token.Value is "sup" or "sub")
+            {
+                shift = token is { Kind: MarkupKind.Start, IsEmpty: false } ? token.Value : null;
             }
             else if (token.Value is "br" or "p" or "div" or "li" or "tr")
             {
