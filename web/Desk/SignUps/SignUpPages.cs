@@ -46,6 +46,9 @@ public sealed record MinutesModel(ActivityView Activity, MinutesView Minutes, st
 /// <summary>The public registration for activities, with a name and an e-mail address or telephone number.</summary>
 internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    /// <summary>A hidden field that only programs fill in. Its name means nothing to a browser's autofill.</summary>
+    public const string Honeypot = "tillegg";
+
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", "/pamelding/{id}", Role.None, Show),
@@ -79,6 +82,12 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         if (!it.HasFormNumber)
         {
             return await Form(it.With(it.At.Words.OpenFormAgain), activity, cancellation);
+        }
+
+        if (it.TextOrNull(Honeypot) is not null)
+        {
+            var message = $"{it.At.Words.NotSignedUpYet} {it.At.Words.CheckAndSendAgain}";
+            return await Form(it.With(message), activity, cancellation);
         }
 
         var details = it.Registrant() with { Note = it.TextOrNull("merknad", 1000), Answers = it.Answers() };

@@ -16,6 +16,11 @@ internal static class SignUpWords
             "Skriv ei e-postadresse eller eit telefonnummer.",
             "Enter an e-mail address or a phone number."];
         public string NotSignedUpYet => words["Du er ikke påmeldt ennå.", "Du er ikkje påmeld enno.", "You are not signed up yet."];
+        public string CheckAndSendAgain => words[
+            "Se over det du har skrevet, og trykk på knappen en gang til.",
+            "Sjå over det du har skrive, og trykk på knappen ein gong til.",
+            "Check what you have written, and press the button once more."];
+        public string LeaveEmpty => words["La dette stå tomt", "La dette stå tomt", "Leave this empty"];
         public string TooManyAtOnce => words[
             "Mange sender fra samme nett akkurat nå. Vent litt, og trykk på knappen igjen.",
             "Mange sender frå same nett akkurat no. Vent litt, og trykk på knappen igjen.",
