@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.IO.Compression;
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.Features;
 using NetworkBackend.Api.Files;
+using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Browsers;
@@ -164,7 +166,7 @@ internal static partial class DeskEndpoints
             response.Headers.ContentDisposition = disposition.ToString();
         }
 
-        var body = answer.File is { } file ? [.. file] : Encoding.UTF8.GetBytes(answer.Page!);
+        var body = answer.File is { } file ? [.. file] : Compress(http, Encoding.UTF8.GetBytes(answer.Page!));
         response.StatusCode = answer.Status;
         response.ContentType = answer.MediaType;
         response.ContentLength = body.Length;
@@ -172,5 +174,23 @@ internal static partial class DeskEndpoints
         {
             await response.Body.WriteAsync(body, http.RequestAborted);
         }
+    }
+
+    /// <summary>
+    /// Compresses a page, unless another site may have caused the request. That site could guess private text from the
+    /// lengths of the answers (BREACH).
+    /// </summary>
+    private static byte[] Compress(HttpContext http, byte[] page)
+    {
+        var headers = http.Request.Headers;
+        var isOwnRequest = headers["Sec-Fetch-Site"].ToString() is "same-origin" or "none";
+        var coding = ContentCodings.Choose(headers.AcceptEncoding);
+        if (!isOwnRequest || coding == ContentCoding.Identity || page.Length < ContentCodings.Smallest)
+        {
+            return page;
+        }
+
+        http.Response.Headers.ContentEncoding = ContentCodings.Name(coding);
+        return ContentCodings.Pack(page, coding, CompressionLevel.Optimal);
     }
 }

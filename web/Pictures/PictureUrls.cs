@@ -9,6 +9,9 @@ public static class PictureUrls
     /// <summary>The default width in pixels, for feeds and link previews.</summary>
     public const int Usual = 960;
 
+    /// <summary>The width of previews at the desk, which browsers may not keep.</summary>
+    internal const int Preview = 480;
+
     private const string Public = "/pictures";
 
     /// <summary>Returns the path of a picture in the default width.</summary>
@@ -23,7 +26,10 @@ public static class PictureUrls
             CultureInfo.InvariantCulture,
             $"{(desk is null ? Public : $"{desk}/bilder")}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg");
 
-    /// <summary>Returns the HTML attribute <c>srcset</c> with all sizes.</summary>
-    public static string Sizes(ShownPicture picture, string? desk = null) =>
-        string.Join(", ", picture.Widths.Select(it => string.Create(CultureInfo.InvariantCulture, $"{Of(picture, it, desk)} {it}w")));
+    /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>
+    public static string Sizes(ShownPicture picture, string? desk = null, int widest = int.MaxValue)
+    {
+        var widths = picture.Widths.Where((width, index) => index == 0 || width <= widest);
+        return string.Join(", ", widths.Select(it => FormattableString.Invariant($"{Of(picture, it, desk)} {it}w")));
+    }
 }

@@ -1,0 +1,59 @@
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Pictures;
+
+namespace NetworkBackend.Tests.Desk;
+
+[Collection("desk")]
+public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
+{
+    [Fact]
+    public async Task the_desk_compresses_only_requests_that_no_other_site_can_have_caused()
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+        using HttpClient browser = new(new SocketsHttpHandler(), disposeHandler: true);
+        browser.BaseAddress = gateway.Public.Http.BaseAddress;
+
+        Assert.Equal("br", await CodingFor("same-origin", "gzip, br"));
+        Assert.Equal("gzip", await CodingFor("none", "gzip"));
+        Assert.Null(await CodingFor("same-origin", "identity"));
+        Assert.Null(await CodingFor("cross-site", "br"));
+        Assert.Null(await CodingFor("same-site", "br"));
+        Assert.Null(await CodingFor("", "br"));
+
+        async Task<string?> CodingFor(string site, string accepted)
+        {
+            using HttpRequestMessage request = new(HttpMethod.Get, $"/desk/{centre}");
+            request.Headers.Add("Cookie", editor.Cookies);
+            request.Headers.Add("Sec-Fetch-Site", site);
+            request.Headers.Add("Accept-Encoding", accepted);
+            using var response = await browser.SendAsync(request);
+            Assert.True(response.EnsureSuccessStatusCode().Headers.CacheControl!.NoStore);
+            return response.Content.Headers.ContentEncoding.SingleOrDefault();
+        }
+    }
+
+    [Fact]
+    public async Task only_the_public_page_of_an_update_offers_its_largest_picture()
+    {
+        var owner = await gateway.Centre();
+        using ByteArrayContent drawing = new(Drawings.Png(1600, 40));
+        var uploaded =
+            await gateway.Operator.Send(
+                "POST", $"/v1/pictures?owner={owner}&alt=Fjell", drawing, ("Content-Type", "image/png"));
+        var picture = uploaded.Text("id");
+        var texts = new[] { new { language = "nb", title = "Tur", body = "Vi gikk." } };
+        var id = (await gateway.Operator.Post("/v1/updates", new { owner, texts, picture, publish = true })).Text("id");
+        using var editor = await Visitor.For(gateway, owner);
+
+        Assert.Equal("1600w", await WidestOn($"/nyheter/{id}"));
+        Assert.Equal("960w", await WidestOn("/nyheter"));
+        Assert.Equal("480w", await WidestOn($"/desk/{owner}/saker/{id}"));
+
+        async Task<string> WidestOn(string page)
+        {
+            await editor.Open(page);
+            return editor.Page.QuerySelector($"img[src*='{picture}']")!.GetAttribute("srcset")!.Split(' ')[^1];
+        }
+    }
+}
