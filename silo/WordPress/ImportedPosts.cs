@@ -1,7 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Intake;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
@@ -35,21 +34,30 @@ internal sealed class ImportedPosts(
         }
 
         var id = await IdOf(it.Item, cancellation);
-        OriginalPost original = new(id, it.Item.Link, it.Title, it.Item.Published);
-        var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
-        var update = await grains.Update(id).Get(Caller.System, cancellation);
-        var wrong = await wrongPictures.Find(it, update.Value, cancellation);
-        kept = update.Value?.MergedInto ?? kept;
-        if (kept != id)
+        OriginalPost original = new(id, it.Item.Link, it.Title, it.Item.Published)
         {
-            left.Add(it, $"a source or a mirror has brought it too, and its URL leads to that copy: {PathOf(kept)}");
+            Texts = [new(it.Language, it.Title, it.Clean.Markdown)],
+        };
+        var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
+        var updates = await written.UpdatesOf(centre, id, cancellation);
+        var update = updates.LastOrDefault();
+        if (update is null && await written.IsLostAndRemoved(original, cancellation))
+        {
+            left.Add(it, "it was withdrawn or erased here after the backup that was restored");
+            return null;
+        }
+
+        var wrong = await wrongPictures.Find(it, updates.FirstOrDefault(), cancellation);
+        var isOurs = update is null || update.History.AcceptsExport;
+        if (kept != id && !isOurs)
+        {
+            left.Add(it, $"it was written, changed or removed here, and its URL leads to that update: {PathOf(kept)}");
             return PathOf(kept);
         }
 
-        var isKnown = update is { Value.State: not UpdateState.Draft } or { Refusal.Kind: RefusalKind.Gone };
-        var isOurs = !isKnown || (update.Value is { State: UpdateState.Published, Redactions.IsEmpty: true }
-            && await written.IsAsImported("update", id.Value, cancellation) && await HasItsPicture(update.Value, cancellation));
-        var (gallery, figures) = await pictures.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
+        var takesLead = update?.Writer != PostWriter.Mirror;
+        var (gallery, figures) =
+            await pictures.Take(it, centre, site, uploads, left, mayStore: isOurs, takesLead, cancellation);
         var files = await documents.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
         if (it.Item.Upload is not null && files.IsEmpty)
         {
@@ -57,14 +65,14 @@ internal sealed class ImportedPosts(
         }
 
         gallery =
-            gallery.Count > 0 ? gallery : [.. (update.Value?.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
+            gallery.Count > 0 ? gallery : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
         var body = gallery.Count == 0 ? it.Clean.WithDescriptions(it.Title) : it.Without(figures);
-        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, []).WithPictures(gallery) with
-            { Files = [.. (update.Value?.Content.Files ?? []).UnionBy(files, file => file.Id)] };
-        if (isKnown)
+        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, []) { Files = files }
+            .WithPictures(gallery);
+        if (update is not null)
         {
             Interlocked.Add(ref known, it.Item.Upload is null ? 1 : 0);
-            return isOurs && !await Renew(update.Value!, it, content, cancellation) ? null : PathOf(id);
+            return isOurs && !await Renew(update.View, it, content, cancellation) ? null : PathOf(kept);
         }
 
         UpdateDraft draft = new(centre, content, [], it.Item.Published) { Files = [.. content.Files.Select(file => file.Id)] };
@@ -80,29 +88,31 @@ internal sealed class ImportedPosts(
     }
 
     /// <summary>Returns where an earlier import published a post; null if it is not there.</summary>
-    public async Task<string?> Find(WordPressItem post, CancellationToken cancellation) =>
-        await IdOf(post, cancellation) is var id && (await grains.Update(id).Get(Caller.Public, cancellation)).Succeeded ? PathOf(id) : null;
+    public async Task<string?> Find(WordPressItem post, CancellationToken cancellation)
+    {
+        var id = await IdOf(post, cancellation);
+        if (site.OwnerOf(post) is { } owner && await written.UpdatesOf(owner, id, cancellation) is [.., var update])
+        {
+            id = update.Id;
+        }
+
+        return (await grains.Update(id).Get(Caller.Public, cancellation)).Succeeded ? PathOf(id) : null;
+    }
 
     private static string PathOf(UpdateId id) => $"/nyheter/{id}";
 
-    /// <summary>False if staff have deleted its only picture. The post's other pictures may show the same person.</summary>
-    private async Task<bool> HasItsPicture(UpdateView update, CancellationToken cancellation) =>
-        update.Content.Picture is not { } picture || (await grains.Picture(picture).Get(cancellation)).Succeeded;
-
-    /// <summary>Brings along what was changed in WordPress since the last import, or what that import read wrongly.</summary>
+    /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
     private async Task<bool> Renew(UpdateView update, ImportedText it, UpdateContent content, CancellationToken cancellation)
     {
-        var now = update.Content;
-        if (content.Texts.SequenceEqual(now.Texts) && content.Pictures.SequenceEqual(now.Pictures) && content.Tags.ToHashSet().SetEquals(now.Tags)
-            && content.Files.Length == now.Files.Length)
+        var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"), it.Item);
+        UpdateChange change = new(content.Texts, Topics: null, content.Tags, Networks: null, Invite: null)
         {
-            return true;
-        }
-
-        var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"), it.Item) with { Expected = update.Version };
-        UpdateChange change = new(content.Texts, null, content.Tags, null, null, Kind: UpdateChangeKind.Automatic)
-            { Pictures = content.Pictures, Files = [.. content.Files.Select(file => file.Id)] };
-        return left.Check(await grains.Update(update.Id).Revise(command, change, cancellation), it);
+            Kind = UpdateChangeKind.Automatic,
+            Pictures = content.Pictures,
+            Files = [.. content.Files.Select(file => file.Id)],
+            Then = Publication.Now,
+        };
+        return left.Check(await grains.Update(update.Id).FollowExport(command, change, cancellation), it);
     }
 
     /// <summary>The id of a post here: as release 0.3.0 derived it, if that has imported this post.</summary>

@@ -52,7 +52,7 @@ internal sealed class WordPressImport(
         ReusedBlocks blocks = new(site.Export);
         SiteRedirects redirects = new(grains, store, clock, site);
         ImportedPages pages = new(grains, store, written, redirects, site, left);
-        WrongPictures wrongPictures = new(grains, written, site, uploads);
+        WrongPictures wrongPictures = new(grains, site, uploads);
         ImportedPosts posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
         var rest = site.Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !LeftBehind.IsSetting(it)).ToArray();
         List<WordPressItem> ofPages = [];

@@ -29,15 +29,25 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
     /// <param name="uploads">Its files.</param>
     /// <param name="left">What stays behind.</param>
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
+    /// <param name="takesLead">False if a mirror decides on the lead picture.</param>
     /// <param name="cancellation">Cancels the call.</param>
     /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
     public async Task<(List<UpdatePicture> Pictures, List<HtmlFigure> Figures)> Take(
-        ImportedText post, OrganisationId owner, ImportedSite site, Uploads uploads, LeftBehind left, bool mayStore, CancellationToken cancellation)
+        ImportedText post, OrganisationId owner, ImportedSite site, Uploads uploads, LeftBehind left, bool mayStore,
+        bool takesLead, CancellationToken cancellation)
     {
         List<UpdatePicture> taken = [];
         List<HtmlFigure> figures = [];
+        var skipsNext = !takesLead;
         foreach (var picture in PostPicture.AllOf(post, uploads))
         {
+            if (skipsNext && await IsUsable(picture, uploads, cancellation))
+            {
+                skipsNext = false;
+                left.AddUpload(picture.Upload, post.Item, post.Title, "the mirror chooses the main picture");
+                continue;
+            }
+
             PictureId id = new($"pic-{site.DigestOf(picture.Upload, owner.Value)}");
             var why = taken.Count == UpdatePicture.Most ? "a post can have 30 pictures here" : uploads.ReasonAgainst(picture.Upload);
             var stored = why is null ? await Stored(id, picture, owner, uploads, mayStore, cancellation) : null;
@@ -68,6 +78,23 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
         not null => refusal.Detail,
         _ => uploads.HasFiles ? "the file is missing in the uploads folder, is no picture, or is too small" : null,
     };
+
+    /// <summary>False for a picture that can never have been the lead: a restricted one, an icon or a logo.</summary>
+    private async Task<bool> IsUsable(PostPicture picture, Uploads uploads, CancellationToken cancellation)
+    {
+        if (uploads.ReasonAgainst(picture.Upload) is not null)
+        {
+            return false;
+        }
+
+        if (uploads.FileOf(picture.Upload.Upload!) is not { } file)
+        {
+            return !uploads.HasFiles;
+        }
+
+        var sizes = await encode(await File.ReadAllBytesAsync(file, cancellation), cancellation);
+        return !sizes.IsEmpty && (!picture.MayBeIcon || sizes[^1].Width >= Narrowest);
+    }
 
     /// <summary>The picture; null if there is no such file, or if it is an icon.</summary>
     private async Task<Outcome<PictureView>?> Stored(

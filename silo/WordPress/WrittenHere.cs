@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Intake;
+using NetworkBackend.Members;
 using NetworkBackend.Pages;
-using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 using NetworkBackend.Versions;
@@ -10,10 +10,10 @@ using NetworkBackend.Versions;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Tells texts that are as an import wrote them from those that somebody has changed since.</summary>
-internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> concepts)
+internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> concepts, PostMatcher posts)
 {
     /// <summary>The beginning of the ids of an import's commands.</summary>
-    public const string Prefix = PostCopies.ExportCommands;
+    public const string Prefix = PostHistory.ExportCommands;
 
     /// <param name="concept">The grain type.</param>
     /// <param name="id">The id.</param>
@@ -26,17 +26,13 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
         return last.SingleOrDefault()?.StartsWith(Prefix, StringComparison.Ordinal) == true;
     }
 
-    /// <summary>The pictures that imports have ever given to an update.</summary>
-    public async Task<ImmutableArray<PictureId>> ImportedPictures(UpdateId id, CancellationToken cancellation)
-    {
-        var updates = concepts.Single(it => it.Name == "update");
-        var stream = updates.StreamOf(id.Value);
-        var writings = await readModel.Query(
-            TextHistory.Events("command, payload", stream, [.. updates.Writing], long.MaxValue, int.MaxValue),
-            row => (Command: row.TextOrNull("command") ?? "", Payload: row.Text("payload")), cancellation);
-        var imported = writings.Where(it => it.Command.StartsWith(Prefix, StringComparison.Ordinal));
-        return [.. imported.SelectMany(it => JournalJson.Read<Writing>(it.Payload).Said.PictureIds()).Distinct()];
-    }
+    /// <inheritdoc cref="PostMatcher.ById"/>
+    public Task<List<PostCopy>> UpdatesOf(OrganisationId owner, UpdateId derived, CancellationToken cancellation) =>
+        posts.ById(owner, derived, cancellation);
+
+    /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
+    public Task<bool> IsLostAndRemoved(OriginalPost post, CancellationToken cancellation) =>
+        posts.IsLostAndRemoved(post, [.. UpdateRemovals.Endings, UpdateRemovals.WithdrawnAtSource], cancellation);
 
     /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
     /// <param name="host">The host of the site.</param>
@@ -54,7 +50,4 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
                 .Select(it => (long.Parse(it.Path[begin.Length..], CultureInfo.InvariantCulture), it.There)),
         ];
     }
-
-    /// <summary>What all events that write an update have in common.</summary>
-    private sealed record Writing(ContentHashes Said);
 }

@@ -1,21 +1,22 @@
 using System.Collections.Concurrent;
 using NetworkBackend.Callers;
+using NetworkBackend.Intake;
 using NetworkBackend.Pictures;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Finds pictures that an earlier import gave to a post which may not have shown them. Thread-safe.</summary>
-internal sealed class WrongPictures(IGrainFactory grains, WrittenHere written, ImportedSite site, Uploads uploads)
+internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Uploads uploads)
 {
     private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
     private readonly ConcurrentDictionary<PictureId, bool> _shown = [];
 
     /// <summary>Looks at all revisions, so that every import reports a picture until it is erased.</summary>
-    public async Task<List<PictureId>> Find(ImportedText post, UpdateView? update, CancellationToken cancellation)
+    public async Task<List<PictureId>> Find(ImportedText post, PostCopy? update, CancellationToken cancellation)
     {
         // An export of posts alone does not say what their galleries showed.
-        if (uploads.All.Count == 0 || (update?.Owner ?? site.OwnerOf(post.Item)) is not { } owner)
+        if (uploads.All.Count == 0 || (update?.View.Owner ?? site.OwnerOf(post.Item)) is not { } owner)
         {
             return [];
         }
@@ -33,7 +34,7 @@ internal sealed class WrongPictures(IGrainFactory grains, WrittenHere written, I
         }
 
         List<PictureId> wrong = [];
-        var imported = update is null ? [] : await written.ImportedPictures(update.Id, cancellation);
+        var imported = update?.History.ExportedPictures ?? [];
         foreach (var picture in imported.Except(shown))
         {
             if ((await grains.Picture(picture).Get(cancellation)).Succeeded)

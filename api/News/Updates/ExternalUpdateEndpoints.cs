@@ -57,7 +57,8 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         OrganisationId owner, string externalId, Caller caller, IGrainFactory grains, CancellationToken cancellation)
     {
         var update = await Find(owner, externalId, grains, cancellation);
-        return (await grains.Update(update).GetExternal(caller, cancellation)).ToResult(it => ResponseOf(it, externalId));
+        var outcome = await grains.Intake(owner).GetExternal(caller, update, cancellation);
+        return outcome.ToResult(it => ResponseOf(it, externalId));
     }
 
     private static async Task<ApiResult<NoContent>> Delete(

@@ -30,10 +30,12 @@ internal static class ExternalUpdateOperations
 
         Once the update was edited, withdrawn or erased at the desk or under `/v1/updates`, it is `locked`: this request
         changes nothing, and returns `200` with the result `ignored`. A post with a text that was erased is ignored too.
-        Publishing a draft, deleting a picture or erasing only an earlier revision does not lock the update.
+        Changing tags, topics or networks, publishing a draft, deleting a picture or erasing only an earlier revision
+        does not lock the update. Labels that staff added stay, and those that they removed stay away.
 
-        `originalUrl` identifies the post among those that a source or the WordPress import has brought. Such a copy is
-        merged into this update. If staff have edited, withdrawn or erased the copy, the post is `ignored` instead.
+        `originalUrl` identifies the post among those that a source or the WordPress import has brought. That update is
+        then `changed`, and keeps its id, files, gallery and labels. The post is `ignored` if staff have edited,
+        withdrawn or erased that update, if they wrote the same news here, or if you send a published post as a draft.
         Relative links in the texts are resolved against `originalUrl`.
 
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network

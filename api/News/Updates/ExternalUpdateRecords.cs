@@ -5,7 +5,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Api.Updates;
 
-/// <summary>A whole post as your website has it now. Content that you leave out is removed.</summary>
+/// <summary>A whole post as your website has it now. What you sent before and now leave out is removed.</summary>
 internal sealed record ExternalUpdateRequest : UpdateContentRequest
 {
     /// <summary>The texts, one for each language.</summary>

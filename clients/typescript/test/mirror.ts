@@ -22,6 +22,8 @@ export async function mirror(client: NetworkClient, owner: string, posts: Post[]
     const picture =
       image && (await client.uploads.picture(image.content, { owner, alt: image.alt, externalId: image.url }));
     const texts = [{ language: "nb", title, body }];
-    await client.externalUpdates.put(owner, id, { texts, picture: picture?.id, originalUrl: url, originalDate: date });
+    const content = { texts, picture: picture?.id, originalUrl: url, originalDate: date };
+    const update = await client.externalUpdates.put(owner, id, content);
+    if (update.result === "ignored") console.warn(`Post ${id} was ignored: see ${update.id}.`);
   }
 }

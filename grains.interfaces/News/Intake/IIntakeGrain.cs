@@ -21,17 +21,21 @@ public interface IIntakeGrain : IGrainWithStringKey
     /// </summary>
     [Alias("take")] Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
 
-    /// <summary>Mirrors a post, and reconciles it with its copies from sources and WordPress. Idempotent.</summary>
+    /// <summary>Mirrors a post into the update with its address, or else with this id. Idempotent.</summary>
     [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(
         Command command, UpdateId update, ExternalPost post, CancellationToken cancellation);
+
+    /// <summary>Returns a mirrored post by the id that is derived from its external id.</summary>
+    [Alias("get-external")] Task<Outcome<ExternalUpdate>> GetExternal(
+        Caller by, UpdateId update, CancellationToken cancellation);
 
     /// <summary>Withdraws a mirrored post with its copies. Idempotent.</summary>
     [Alias("withdraw-at-source")] Task<Outcome<UpdateView>> WithdrawAtSource(
         Command command, UpdateId update, CancellationToken cancellation);
 
     /// <summary>
-    /// Reconciles a post of a WordPress export with its copies. The import calls it before and after it creates the
-    /// update. Returns the update that stands for the post; if that is another, the import writes nothing. Idempotent.
+    /// Returns the update that stands for a post of a WordPress export, and records its address. For a new post, the
+    /// import calls it before and after it creates the update. Idempotent.
     /// </summary>
     [Alias("reconcile-export")] Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation);
 
@@ -68,7 +72,12 @@ public sealed partial record IncomingItem(
 /// <param name="Title">Its title.</param>
 /// <param name="Published">When it was published there.</param>
 [GenerateSerializer, Immutable, Alias("original-post")]
-public sealed partial record OriginalPost(UpdateId Update, string? Address, string Title, DateTimeOffset? Published);
+public sealed partial record OriginalPost(UpdateId Update, string? Address, string Title, DateTimeOffset? Published)
+{
+    /// <summary>Its texts, by which the same news is recognised among what staff wrote.</summary>
+    [Id(0)]
+    public ImmutableArray<UpdateText> Texts { get; init; } = [];
+}
 
 /// <summary>The result of importing an item.</summary>
 public enum TakenAs

@@ -87,13 +87,27 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation);
 
     /// <summary>
+    /// Gives an existing update a mirror's id, instead of any earlier one, unless its texts are erased. A new update
+    /// with that external id would have been <paramref name="derived"/>. Only the owner's intake calls it.
+    /// </summary>
+    [Alias("assign-external-id")] Task AssignExternalId(
+        Caller by, string externalId, UpdateId derived, CancellationToken cancellation);
+
+    /// <summary>
+    /// Brings in a WordPress post's tags, files and pictures, and its text unless a mirror writes that. Refused if
+    /// staff have changed more than labels. Only the import calls it. Idempotent.
+    /// </summary>
+    [Alias("follow-export")] Task<Outcome<UpdateView>> FollowExport(
+        Command command, UpdateChange change, CancellationToken cancellation);
+
+    /// <summary>
     /// Makes an announcement agree with its source in one transaction. Only the source's grain calls it. It is never
     /// refused, and throws if it has to be repeated. Idempotent.
     /// </summary>
     [Alias("follow")] Task Follow(Command command, Announcement announcement, CancellationToken cancellation);
 
     /// <summary>
-    /// Records a mirrored post without its words: as merged into a copy that staff have edited, or as withdrawn if
+    /// Records a mirrored post without its words: as merged into an update that staff wrote, or as withdrawn if
     /// <paramref name="into"/> is null. Only the owner's intake calls it. It does nothing if the update exists.
     /// </summary>
     [Alias("suppress")] Task Suppress(

@@ -106,6 +106,10 @@ public sealed partial record UpdateView(
     /// <summary>Those whom the owner can ask again. Only for the owner; empty in lists.</summary>
     [Id(11)]
     public ImmutableArray<OrganisationId> DeclinedEarlierText { get; init; } = [];
+
+    /// <summary>True if a program mirrors it. Only for staff, and false in lists.</summary>
+    [Id(20)]
+    public bool IsMirrored { get; init; }
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

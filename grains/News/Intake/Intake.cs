@@ -13,6 +13,7 @@ namespace NetworkBackend.Intake;
 [JsonDerivedType(typeof(ItemTaken), "intake.item_taken")]
 [JsonDerivedType(typeof(ItemRecognised), "intake.item_recognised")]
 [JsonDerivedType(typeof(AddressRecorded), "intake.address_recorded")]
+[JsonDerivedType(typeof(AliasRecorded), "intake.alias_recorded")]
 [JsonDerivedType(typeof(MergeProposed), "intake.merge_proposed")]
 [JsonDerivedType(typeof(MergeDismissed), "intake.merge_dismissed")]
 internal abstract record IntakeEvent;
@@ -25,6 +26,9 @@ internal sealed record ItemRecognised(UpdateId Update, SourceId Source, Immutabl
 
 /// <summary>A mirror or the WordPress import named a post's original address. The event adds its hashed keys.</summary>
 internal sealed record AddressRecorded(UpdateId Update, ImmutableArray<string> Keys) : IntakeEvent;
+
+/// <summary>A mirrored or exported post with this derived id was recognised as an existing update.</summary>
+internal sealed record AliasRecorded(UpdateId Update, UpdateId Alias) : IntakeEvent;
 
 /// <summary>An imported update may be about the same as one written by the centre. A person has to decide.</summary>
 internal sealed record MergeProposed(MergePair Pair, SourceId Source) : IntakeEvent;

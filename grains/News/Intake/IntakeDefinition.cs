@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
+using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
@@ -26,6 +27,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
         ItemTaken it => $"imported an item of the source {it.Source} for {id}, as the update {it.Update}",
         ItemRecognised it => $"recognised an item of the source {it.Source} for {id} as the update {it.Update}",
         AddressRecorded it => $"recorded for {id} the original address of the update {it.Update}",
+        AliasRecorded it => $"recognised a post of a website for {id} as the update {it.Update}",
         MergeProposed it => $"reported to {id} that the update {it.Pair.Imported} may duplicate the update {it.Pair.Into}",
         MergeDismissed it => $"decided for {id} that the update {it.Pair.Imported} does not duplicate the update {it.Pair.Into}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
@@ -43,6 +45,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
         ],
         ItemRecognised recognised => Keys(it.Id, recognised.Update, recognised.Keys),
         AddressRecorded recorded => Keys(it.Id, recorded.Update, recorded.Keys),
+        AliasRecorded recorded => Keys(it.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
         MergeProposed { Pair: var pair } proposed =>
         [
             Statement.Of($"""

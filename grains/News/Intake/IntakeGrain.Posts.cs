@@ -1,14 +1,12 @@
-using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Sources.Recognising;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Removals;
 using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>
-/// Knows the posts of mirrors and WordPress exports by their addresses, as it knows those of sources.
-/// </summary>
+/// <summary>Leads each post of a mirror or a WordPress export to its one update.</summary>
 internal sealed partial class IntakeGrain
 {
     public async Task<Outcome<ExternalUpdate>> Mirror(
@@ -19,42 +17,83 @@ internal sealed partial class IntakeGrain
             return refusal;
         }
 
-        var grain = GrainFactory.Update(update);
         var original = OriginalOf(update, post.Draft.Content);
-        var found = await CopiesOf(original, PostOrigin.Mirror, cancellation);
-        if (Suppressing(found, update, PostOrigin.Mirror) is { } other)
+        var match = await posts.Find(Centre, original, PostWriter.Mirror, cancellation);
+        var target = update;
+        if (match.Copy is { Writer: PostWriter.Staff } written)
         {
-            await grain.Suppress(Centre, post.ExternalId, other.IsListed ? other.Id : null, cancellation);
+            // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
+            await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, written.Id, cancellation);
         }
-        else if (command.By.MayPublishUpdates())
+        else if (match.Copy is { } copy)
         {
-            // Before the post can be corrected or reinstated, since staff may have acted on another copy.
-            await copies.Reconcile(Centre, found, cancellation);
+            target = copy.Id;
+
+            // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
+            await Remember(match, update, command.By, cancellation);
+            if (!copy.IsMirroredAs(update))
+            {
+                if (copy.IsErased || (copy.IsMirrored && copy.BlocksAddress(isPostListed: false)))
+                {
+                    return new ExternalUpdate(copy.View, IsLocked: true, MirrorResult.Ignored);
+                }
+
+                await GrainFactory.Update(target).AssignExternalId(command.By, post.ExternalId, update, cancellation);
+            }
         }
 
-        var outcome = await grain.Mirror(command, post, cancellation);
+        var outcome = await GrainFactory.Update(target).Mirror(command, post, cancellation);
         if (outcome.Value is { Result: not MirrorResult.Unchanged })
         {
-            // Not the caller's token: a program that leaves must not leave two copies listed.
-            found = await CopiesOf(original, PostOrigin.Mirror, CancellationToken.None);
-            if (command.By.MayPublishUpdates())
-            {
-                await copies.Reconcile(Centre, found, CancellationToken.None);
-            }
+            // Not the caller's token: a program that leaves must not leave an update without its address.
+            match = await posts.Find(Centre, original, PostWriter.Mirror, CancellationToken.None);
+            await Remember(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
     }
 
+    public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, UpdateId update, CancellationToken cancellation)
+    {
+        if (Update.CheckMirroring(by, Centre) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (await posts.ById(Centre, update, cancellation) is not [var copy, ..])
+        {
+            return UpdateRefusals.NotFound;
+        }
+
+        return new ExternalUpdate(copy.View, copy.History.Update.IsLocked, Result: null);
+    }
+
     public async Task<Outcome<UpdateView>> WithdrawAtSource(
         Command command, UpdateId update, CancellationToken cancellation)
     {
-        var outcome = await GrainFactory.Update(update).WithdrawAtSource(command, cancellation);
+        if (Update.CheckMirroring(command.By, Centre) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (await posts.ById(Centre, update, cancellation) is not [var copy, ..])
+        {
+            return UpdateRefusals.NotFound;
+        }
+
+        var isIgnored = copy.IsMirrored && copy.BlocksAddress(isPostListed: false);
+        if (!copy.IsMirroredAs(update) && !isIgnored)
+        {
+            // The post lives on under a new id, or was erased before the mirror came.
+            return copy.View;
+        }
+
+        var outcome = await GrainFactory.Update(copy.Id).WithdrawAtSource(command, cancellation);
         if (outcome.Succeeded)
         {
             var original = OriginalOf(update, outcome.Value.Content);
-            var found = await CopiesOf(original, PostOrigin.Mirror, CancellationToken.None);
-            await copies.Reconcile(Centre, found, CancellationToken.None);
+            var match = await posts.Find(Centre, original, PostWriter.Mirror, CancellationToken.None);
+            await Remember(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
@@ -62,62 +101,42 @@ internal sealed partial class IntakeGrain
 
     public async Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation)
     {
-        var found = await CopiesOf(post, PostOrigin.Export, cancellation);
-        await copies.Reconcile(Centre, found, cancellation);
-        if (Suppressing(found, post.Update, PostOrigin.Export) is not { } other)
-        {
-            return post.Update;
-        }
-
-        return (found.Find(it => it.IsListed) ?? other).Id;
+        var match = await posts.Find(Centre, post, PostWriter.Export, cancellation);
+        await Remember(match, post.Update, SystemEditor, cancellation);
+        return (await posts.ById(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
     }
 
     private static OriginalPost OriginalOf(UpdateId update, UpdateContent content) =>
-        new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate);
+        new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate)
+        {
+            Texts = content.Texts,
+        };
 
-    /// <summary>The copy because of which an update is not created; null if it exists, or may be created.</summary>
-    private static PostCopy? Suppressing(List<PostCopy> found, UpdateId update, PostOrigin origin)
+    /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
+    private async Task Remember(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)
     {
-        if (found.Exists(it => it.Id == update))
-        {
-            return null;
-        }
-
-        var isPostListed = found.Exists(it => it.IsListed);
-        return found.Where(it => it.Suppresses(origin, isPostListed)).MaxBy(it => it.IsListed);
-    }
-
-    /// <summary>All copies of a post, also its own update. Once that exists, this records its address.</summary>
-    private async Task<List<PostCopy>> CopiesOf(OriginalPost post, PostOrigin origin, CancellationToken cancellation)
-    {
-        var own = await copies.Read([post.Update], cancellation);
-        if (ItemKeys.DigestOfAddress(post.Address) is not { } digest)
-        {
-            return own;
-        }
-
-        var address = KeyNames.Address + digest;
-        var page = KeyNames.Page + digest;
-        var ownKey = (origin == PostOrigin.Mirror ? KeyNames.Mirror : KeyNames.Export) + digest;
-        ImmutableArray<string> keys = [address, page, KeyNames.Mirror + digest, KeyNames.Export + digest];
-        var holders = await known.Updates(Centre, keys, cancellation);
-        if (holders.ContainsKey(page))
-        {
-            return own;
-        }
-
-        var others = await copies.Read(holders.Values.Where(it => it != post.Update), cancellation);
-        others.RemoveAll(other => own.Exists(it => it.Id == other.Id));
-        var isShared = others.Exists(it => it.Origin == origin || it.IsOtherThan(post));
-        ImmutableArray<string> wanted = isShared ? [page] : [address, ownKey];
-        var added = wanted.RemoveAll(holders.ContainsKey);
-
         // A source would create the update that a key names, so the key comes after the update.
-        if (own.Count > 0 && !added.IsEmpty)
+        if (match.Copy is not { } copy)
         {
-            await Record($"address:{post.Update}", _ => new AddressRecorded(post.Update, added), cancellation);
+            return;
         }
 
-        return isShared ? own : [.. own, .. others];
+        if (copy.Id != derived && await known.Aliased(Centre, derived, cancellation) is null)
+        {
+            var logged = RemovalRows.Log($"update/u:{copy.Id}", LostItems.KnownAs(derived.Value), clock.Now());
+            await journal.Record(
+                Command($"alias:{derived}", Caller.System), _ => new AliasRecorded(copy.Id, derived),
+                AppendExtras.Silent with { Personal = [logged] }, cancellation);
+        }
+
+        if (!match.Keys.IsEmpty)
+        {
+            await Record($"address:{copy.Id}", _ => new AddressRecorded(copy.Id, match.Keys), cancellation);
+        }
+
+        if (by.MayPublishUpdates())
+        {
+            await copies.Reconcile(Centre, match.Stored, cancellation);
+        }
     }
 }

@@ -14,8 +14,8 @@ namespace NetworkBackend.Intake;
 /// <summary>Not reentrant, so that an item is looked up and recorded before the next one is handled.</summary>
 [GrainType("intake")]
 internal sealed partial class IntakeGrain(
-    IJournal<CentreIntake, IntakeEvent> journal, KnownItems known, PostCopies copies, TimeProvider clock)
-    : Grain, IIntakeGrain
+    IJournal<CentreIntake, IntakeEvent> journal, KnownItems known, PostMatcher posts, PostCopies copies,
+    TimeProvider clock) : Grain, IIntakeGrain
 {
     /// <summary>The overlap of two searches for duplicates, for updates that are published during a search.</summary>
     private static readonly TimeSpan overlap = TimeSpan.FromMinutes(1);

@@ -54,7 +54,8 @@ internal sealed class ItemMatcher(KnownItems known)
         var (ever, keys) = (await known.Ever(update, cancellation), await known.Keys(centre, update, cancellation));
 
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
-        var isErasedPost = ever.All(it => it.IsOwn) && (await known.Of(update, cancellation)).IsEmpty;
+        var isErased = (await known.Of(update, cancellation)).IsEmpty;
+        var isErasedPost = isErased && ever.All(it => it.IsOwn);
         if (!item.Keys.Any(it => Is(it, KeyNames.Id)) && !ever.IsEmpty && !isErasedPost
             && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated)))
         {
@@ -62,6 +63,14 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         if (!DuplicateRules.AreTwo(item.Source, item.Keys, ever.FirstOrDefault()?.Source, keys))
+        {
+            return true;
+        }
+
+        // A website that gives its posts new ids brings back none that is removed, and doubles none that is mirrored.
+        var hasDate = ever.Any(it => DuplicateRules.HaveOneDate(item.Published, it.Dated));
+        var isRemoved = isErased || ever.Any(it => it.State is UpdateState.Withdrawn or UpdateState.Deleted);
+        if (hasDate && (isRemoved || ever.Any(it => it.IsOwn && it.HasTitle(item.Text.Title))))
         {
             return true;
         }

@@ -21,6 +21,8 @@ internal sealed record KnownItem(UpdateId Update, SourceId? Source, UpdateState 
 
     /// <summary>True if it was written here.</summary>
     public bool IsOwn => Source is null;
+
+    public bool HasTitle(string title) => Fingerprint.Normal(title) == Fingerprint.Normal(Saying.Title);
 }
 
 /// <summary>Looks up a centre's updates, and the keys of the imported ones.</summary>
@@ -41,6 +43,44 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         (await readModel.Query(
             Statements.In("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
             row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))), cancellation)).ToImmutableDictionary();
+
+    /// <summary>The update that a post with this derived id was recognised as; null if there is none.</summary>
+    public async Task<UpdateId?> Aliased(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
+    {
+        var found = await Updates(centre, [KeyNames.Alias + derived], cancellation);
+        return found.IsEmpty ? null : found.Values.Single();
+    }
+
+    /// <summary>The centre's locked mirrored updates that have ever had a text, also if it is erased.</summary>
+    public Task<ImmutableArray<UpdateId>> LockedWith(
+        OrganisationId centre, string hash, CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT e.id AS id FROM external_update e WHERE e.owner = {centre.Value} AND e.locked
+              AND EXISTS (SELECT 1 FROM update_variant v WHERE v.update_id = e.id AND v.hash = {hash})
+            """,
+            row => new UpdateId(row.Text("id")), cancellation);
+
+    /// <summary>What staff wrote and published around a time, with one entry for each language.</summary>
+    public Task<ImmutableArray<(KnownItem Item, string? OriginalUrl)>> WrittenAround(
+        OrganisationId centre, DateTimeOffset at, CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
+          c.body AS body,
+          (SELECT a.body FROM content a
+              WHERE a.stream = c.stream AND a.hash = u.attached AND NOT a.redacted) AS attached
+        FROM update_label l JOIN update_row u ON u.id = l.update_id
+        JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
+        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
+        WHERE l.kind IN ('centre', 'member') AND l.value = {centre.Value}
+          AND l.dated >= {at - Window} AND l.dated <= {at + Window}
+          AND u.published IS NOT NULL AND u.imported_from IS NULL
+          AND NOT EXISTS (SELECT 1 FROM external_update e WHERE e.id = u.id)
+          AND NOT EXISTS (SELECT 1 FROM journal j
+            WHERE j.stream = c.stream AND j.command LIKE {PostHistory.ExportCommands + "%"})
+        ORDER BY l.dated DESC LIMIT {MostCandidates}
+        """,
+        row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl), cancellation);
 
     /// <summary>All keys of an update.</summary>
     public Task<ImmutableArray<string>> Keys(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>

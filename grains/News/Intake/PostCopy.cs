@@ -4,34 +4,30 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Intake;
 
-/// <summary>
-/// How a post came in. Of two unedited copies the later in this list stays, as it follows more closely.
-/// </summary>
-internal enum PostOrigin
-{
-    Source,
-    Export,
-    Mirror,
-
-    /// <summary>Staff wrote the same news here, and an imported copy was merged into it or recognised as it.</summary>
-    WrittenHere,
-}
-
-/// <summary>One of the updates that a website's post has become.</summary>
-/// <param name="View">The update.</param>
-/// <param name="Origin">How it came in.</param>
-/// <param name="IsEdited">True if it holds work of staff, which merging it away would lose.</param>
-internal sealed record PostCopy(UpdateView View, PostOrigin Origin, bool IsEdited)
+/// <summary>An update that stands for a website's post. Releases before 0.8.0 could store several for one.</summary>
+internal sealed record PostCopy(UpdateView View, PostHistory History)
 {
     public UpdateId Id => View.Id;
 
+    public PostWriter Writer => History.Writer;
+
+    public bool IsMirrored => History.Update.External is not null;
+
+    /// <summary>True if it holds work of staff, which merging it away would lose.</summary>
+    public bool IsEdited => Writer switch
+    {
+        PostWriter.Mirror => History.Update.IsLocked || History.Update.Accepted.Any(),
+        _ => History.IsEdited || History.HasErasures || View.Centres.Length > 1,
+    };
+
     public bool IsErased => View.Content.Texts.IsEmpty;
 
-    public bool IsLive => View.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
+    public bool IsLive => History.IsLive;
 
     public bool IsListed => View is { State: UpdateState.Published, Content.Audience: Audience.Public } && !IsErased;
 
-    public bool IsDeletedAtSource => View is { State: UpdateState.Withdrawn, Reason: WithdrawalReasons.AtSource };
+    public bool IsDeletedAtSource =>
+        History.IsDeletedAtSource || View is { State: UpdateState.Withdrawn, Reason: WithdrawalReasons.AtSource };
 
     /// <summary>What happens to a merged copy says nothing about the post.</summary>
     public bool IsRemovedByStaff => View.MergedInto is null && (IsErased || (!IsLive && !IsDeletedAtSource));
@@ -40,12 +36,17 @@ internal sealed record PostCopy(UpdateView View, PostOrigin Origin, bool IsEdite
     public bool TakesOthersAlong =>
         IsRemovedByStaff && (View.Published is not null || View.Reason == RemovalContext.Reason.Body);
 
-    /// <summary>True if no further copy of this origin should be made.</summary>
-    public bool Suppresses(PostOrigin origin, bool isPostListed) =>
+    /// <summary>True if a mirror knows it by the external id from which this id is derived.</summary>
+    public bool IsMirroredAs(UpdateId derived) => IsMirrored && (History.Update.External!.Alias ?? Id) == derived;
+
+    /// <summary>True if no new post may come in at its address: that could bring back what staff took away.</summary>
+    public bool BlocksAddress(bool isPostListed) =>
         TakesOthersAlong
         || (IsRemovedByStaff && !isPostListed)
-        || (IsListed && IsEdited)
-        || (Origin == PostOrigin.Mirror && origin != Origin);
+        || (History.IsEdited && (History.HasErasures || IsDeletedAtSource));
+
+    public bool HasDateOf(OriginalPost post) =>
+        DuplicateRules.HaveOneDate(post.Published, View.Content.OriginalDate ?? History.Update.Dated);
 
     /// <summary>True if the address is a page that has shown one post after the other.</summary>
     public bool IsOtherThan(OriginalPost post) => IsListed && !IsEdited && View.Content.Texts.All(

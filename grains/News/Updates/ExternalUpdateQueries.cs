@@ -15,12 +15,13 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
     public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
-        if (after.External is { } external && applied.Before.IsLocked != after.IsLocked)
+        var isChanged = applied.Change is ExternalIdAssigned || applied.Before.IsLocked != after.IsLocked;
+        if (after.External is { } external && isChanged)
         {
             yield return Statement.Of($"""
                 INSERT INTO external_update (id, owner, id_hash, locked)
                 VALUES ({applied.Id}, {after.Owner.Value}, {external.IdHash}, {after.IsLocked})
-                ON CONFLICT (id) DO UPDATE SET locked = excluded.locked
+                ON CONFLICT (id) DO UPDATE SET id_hash = excluded.id_hash, locked = excluded.locked
                 """);
         }
     }

@@ -49,6 +49,11 @@ internal sealed partial record Update
             var attached = revision.Where(it => it.Attached is not null && !handled.Contains(it.Attached)).ToArray();
             var captions = revision.SelectMany(it => it.CaptionHashes()).Where(it => !handled.Contains(it));
             ImmutableArray<string> hashes = [.. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!)).Union(captions)];
+            if (texts.Length > 0)
+            {
+                hashes = hashes.AddRange(FormerOrigins.Where(it => !handled.Contains(it)));
+            }
+
             ImmutableArray<FileId> files = [.. attached.SelectMany(it => it.AllFiles).Except(Said.AllFiles)];
             ImmutableArray<PictureId> pictures = [.. revision.SelectMany(it => it.PictureIds()).Intersect(oldPictures)];
             handled.UnionWith(hashes);

@@ -14,6 +14,9 @@ internal sealed partial record Update
     /// <summary>Null unless it is mirrored.</summary>
     public ExternalOrigin? External { get; init; }
 
+    /// <summary>The hashes of the source's URL and the external ids that it had before it was taken over.</summary>
+    public ImmutableArray<string> FormerOrigins { get; init; } = [];
+
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
     public bool IsLocked => External is not { IsTakenOver: false } || Readable.Length < Said.Texts.Length;
@@ -35,6 +38,9 @@ internal sealed partial record Update
         externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
 
     public Refusal? CheckMirroring(Caller by) => External is null ? UpdateRefusals.NotFound : CheckMirroring(by, Owner);
+
+    /// <summary>The hashes of all URLs and ids that sources and mirrors have given it.</summary>
+    public ImmutableArray<string> OriginHashes() => AndFormerOrigins(Imported?.LinkHash, External?.IdHash);
 
     public bool Ignores(ExternalPost post) => IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
 
@@ -65,17 +71,36 @@ internal sealed partial record Update
         };
     }
 
-    /// <summary>Undoes the program's own withdrawal, and makes an ordinary revision in its name. The update is not locked.</summary>
-    public Decision<UpdateEvent> Mirror(UpdateViewer who, Func<Update, Decision<UpdateEvent>> revise, DateTimeOffset now)
+    /// <summary>Undoes the website's own withdrawal, and makes an ordinary revision that does not lock.</summary>
+    public Decision<UpdateEvent> FollowPost(
+        UpdateViewer who, WriterChanged? takeover, Func<Update, Decision<UpdateEvent>> revise, DateTimeOffset now)
     {
-        Decision<UpdateEvent> reinstating = State switch
+        var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublicSoon);
+        if (needsPublishing && !who.By.MayPublishUpdates())
         {
-            not UpdateState.Withdrawn => Decision.AlreadySo,
-            _ when !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
-            _ => new UpdateReinstated(now),
-        };
-        var decision = reinstating.Then(events => revise(With(events)));
-        return decision with { Events = ImmutableArray.CreateRange(decision.Events, AtSource) };
+            return UpdateRefusals.PublishOutOfScope;
+        }
+
+        ImmutableArray<UpdateEvent> events = takeover is null ? [] : [takeover];
+        if (State == UpdateState.Withdrawn)
+        {
+            events = events.Add(new UpdateReinstated(now));
+        }
+
+        var decision = revise(With(events));
+        if (decision.Refusal is not null)
+        {
+            return decision;
+        }
+
+        events = events.AddRange(decision.Events);
+        if (events is [WriterChanged])
+        {
+            // Its origin is public, and copies learn of changes by revisions.
+            events = events.Add(WritingOf(Said, now));
+        }
+
+        return decision with { Events = ImmutableArray.CreateRange(events, AtSource) };
     }
 
     /// <summary>Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.</summary>
@@ -99,6 +124,18 @@ internal sealed partial record Update
         UpdateRevised revised => revised with { AtSource = true },
         _ => change,
     };
+
+    private ImmutableArray<string> AndFormerOrigins(params string?[] hashes) =>
+        FormerOrigins.AddRange(hashes.OfType<string>());
+
+    private Update With(ExternalIdAssigned assigned)
+    {
+        ExternalOrigin external = new(assigned.IdHash, [.. Others.Select(it => it.Id)], assigned.Locked is true)
+        {
+            Alias = assigned.Alias,
+        };
+        return this with { External = external, FormerOrigins = AndFormerOrigins(External?.IdHash) };
+    }
 
     private Update Reinstated(DateTimeOffset at)
     {

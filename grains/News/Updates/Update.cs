@@ -181,8 +181,7 @@ internal sealed partial record Update
         }
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
-        UpdateEvent[] written = said.Equals(Said) ? []
-            : [State == UpdateState.Published ? new UpdateRevised(Revision + 1, said, now, Kind: kind) : new UpdateEdited(said, Kind: kind)];
+        UpdateEvent[] written = said.Equals(Said) ? [] : [WritingOf(said, now, kind)];
         UpdateEvent[] erased = replaced is null || replaced.Attached.IsEmpty ? []
             : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
         return (State, Events: ImmutableArray.Create([.. written, .. invited, .. erased])) switch
@@ -194,6 +193,18 @@ internal sealed partial record Update
             _ when change.IsKindUndecided && Accepted.Any() && !said.SaysTheSame(Said) => UpdateRefusals.KindUndecided,
             var (_, events) => events,
         };
+    }
+
+    /// <summary>The event that gives the update this content.</summary>
+    public UpdateEvent WritingOf(ContentHashes said, DateTimeOffset now, UpdateChangeKind? kind = null)
+    {
+        bool? onlyLabels = External is not null && said.DiffersOnlyInLabels(Said) ? true : null;
+        if (State == UpdateState.Published)
+        {
+            return new UpdateRevised(Revision + 1, said, now, Kind: kind) { OnlyLabels = onlyLabels };
+        }
+
+        return new UpdateEdited(said, Kind: kind) { OnlyLabels = onlyLabels };
     }
 
     /// <summary>The caller for scheduled changes: an editor of the owner, without a person.</summary>
@@ -215,6 +226,7 @@ internal sealed partial record Update
             UpdateState.Unknown =>
                 ImmutableArray.Create<UpdateEvent>(new UpdateDrafted(news.Owner, said, published, now, Imported: from), new UpdatePublished(published)),
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
+            _ when Readable.IsEmpty => Decision.AlreadySo,
             _ when Imported is null || (successor is not null && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
             _ when from.Said == Imported.Said || !Said.Texts.SequenceEqual([Imported.Said]) || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
             UpdateState.Published => new UpdateRevised(Revision + 1, Said with { Texts = said.Texts }, now, AtSource: true, successor),
@@ -242,11 +254,12 @@ internal sealed partial record Update
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="now">The current time.</param>
     /// <param name="pictures">The pictures that the revision ever had, except those that a later revision shows.</param>
-    /// <param name="link">The hash of the URL of an imported update, if no text is left that it belongs to.</param>
+    /// <param name="origins">The <see cref="OriginHashes"/>, if no text is left that they belong to.</param>
     /// <param name="attached">The files that the revision ever had, except those that a later revision shows.</param>
     public Decision<UpdateEvent> Redact(
         UpdateViewer who, RedactionRequest redaction, ImmutableArray<TextHash> texts, string reasonHash, DateTimeOffset now,
-        ImmutableArray<PictureId> pictures = default, string? link = null, ReplacedAttachments? attached = null)
+        ImmutableArray<PictureId> pictures = default, ImmutableArray<string>? origins = null,
+        ReplacedAttachments? attached = null)
     {
         var refusal = ForOwner(who)
             ?? (string.IsNullOrWhiteSpace(redaction.Reason) ? UpdateRefusals.NoReason
@@ -266,7 +279,7 @@ internal sealed partial record Update
             (_, not []) => UpdateRefusals.TextStillStands(string.Join(", ", standing.Select(it => it.Language))),
             _ => new TextsRedacted(
                 redaction.Revision, [.. hit.Select(it => it.Language).Distinct()],
-                [.. hit.Select(it => it.Hash).Distinct(), .. link is null ? [] : new[] { link }, .. attached?.Attached ?? []],
+                [.. hit.Select(it => it.Hash).Distinct(), .. origins ?? [], .. attached?.Attached ?? []],
                 reasonHash, now, pictures.IsDefaultOrEmpty ? null : pictures, Files: attached is { Files.IsEmpty: false } ? attached.Files : null),
         };
     }
@@ -297,7 +310,8 @@ internal sealed partial record Update
 
     private Update Apply(UpdateEvent change) => change switch
     {
-        ExternalIdAssigned it => this with { External = new(it.IdHash, Invited: [.. Others.Select(other => other.Id)]) },
+        ExternalIdAssigned it => With(it),
+        WriterChanged => this with { Imported = null, FormerOrigins = AndFormerOrigins(Imported?.LinkHash) },
         UpdateReinstated it => Reinstated(it.At),
         UpdateDrafted it =>
             this with { State = UpdateState.Draft, Owner = it.Owner, Said = it.Said, Writings = 1, Revision = 1, Created = it.At,

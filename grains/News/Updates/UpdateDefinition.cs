@@ -59,6 +59,8 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         TextsRedacted it => $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
         UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
         ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
+        WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
+        WriterChanged => $"let the update {id} follow the WordPress import",
         UpdateReinstated => $"reinstated the update {id}, as its source did",
         UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
         UpdateMerged it => $"merged the update {id} with the update {it.Into}",

@@ -24,6 +24,7 @@ namespace NetworkBackend.Updates;
 [JsonDerivedType(typeof(PublicationMissed), "update.schedule_missed")]
 [JsonDerivedType(typeof(UpdateWithdrawn), "update.withdrawn")]
 [JsonDerivedType(typeof(ExternalIdAssigned), "update.external_id_assigned")]
+[JsonDerivedType(typeof(WriterChanged), "update.writer_changed")]
 [JsonDerivedType(typeof(UpdateReinstated), "update.reinstated")]
 [JsonDerivedType(typeof(UpdateMerged), "update.merged")]
 [JsonDerivedType(typeof(TextsRedacted), "update.redacted")]
@@ -86,6 +87,10 @@ internal sealed record ContentHashes(
     public bool SaysTheSame(ContentHashes other) =>
         Texts.SequenceEqual(other.Texts) && Pictures().SequenceEqual(other.Pictures()) && Attached == other.Attached;
 
+    /// <summary>True if they differ, and only in tags, topics or networks.</summary>
+    public bool DiffersOnlyInLabels(ContentHashes other) =>
+        !Equals(other) && Equals(other with { Topics = Topics, Tags = Tags, Networks = Networks });
+
     public bool Equals(ContentHashes? other) => other is not null && SaysTheSame(other) && Audience == other.Audience && Material == other.Material
         && OriginalDate == other.OriginalDate
         && Gallery.HasValue == other.Gallery.HasValue && Files.HasValue == other.Files.HasValue && AllFiles.SequenceEqual(other.AllFiles)
@@ -116,7 +121,11 @@ internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash 
 /// <param name="AtSource">True if the change was imported.</param>
 /// <param name="Imported">The new origin, if another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
-internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent;
+internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent
+{
+    /// <summary>True if staff changed only the labels of a mirrored update. Before 0.8.0 that locked it, too.</summary>
+    public bool? OnlyLabels { get; init; }
+}
 
 /// <summary>The content was changed after publication, which gives a new revision.</summary>
 /// <param name="Revision">Its number.</param>
@@ -126,7 +135,11 @@ internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, I
 /// <param name="Imported">The new origin, if another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateRevised(
-    int Revision, ContentHashes Said, DateTimeOffset At, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent;
+    int Revision, ContentHashes Said, DateTimeOffset At, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent
+{
+    /// <inheritdoc cref="UpdateEdited.OnlyLabels"/>
+    public bool? OnlyLabels { get; init; }
+}
 
 internal sealed record CentresInvited(ImmutableArray<OrganisationId> Centres, bool? AreMembers = null) : UpdateEvent;
 

@@ -39,6 +39,41 @@ internal sealed partial class UpdateGrain
         throw StorageException.Contended();
     }
 
+    public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
+    {
+        await Journal.Settled(cancellation);
+        var past = await lookup.History(Id, cancellation);
+        if (past.Update.Readable.IsEmpty)
+        {
+            // The id can contain the erased title.
+            return;
+        }
+
+        var identity = WrittenText.Salted(externalId);
+        ExternalIdAssigned assigned = new(identity.Hash) { Alias = derived, Locked = !past.AcceptsMirror };
+        Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
+        var outcome = await Record(
+            command, it => past.IsBehind(it) ? UpdateRefusals.WrittenMeanwhile : assigned,
+            AppendExtras.Silent with { Texts = [identity] }, cancellation);
+        if (!outcome.Succeeded)
+        {
+            throw StorageException.Contended();
+        }
+    }
+
+    public async Task<Outcome<UpdateView>> FollowExport(
+        Command command, UpdateChange change, CancellationToken cancellation)
+    {
+        await Journal.Settled(cancellation);
+        var past = await lookup.History(Id, cancellation);
+        if (!past.AcceptsExport)
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        return (await TryFollow(command, change, past, PostWriter.Export, cancellation)).Outcome;
+    }
+
     public Task Suppress(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation)
     {
         // Not as the server, whose withdrawals a restore does not repeat.
@@ -99,15 +134,30 @@ internal sealed partial class UpdateGrain
     private async Task<Outcome<ExternalUpdate>?> TryCorrect(
         Command command, ExternalPost post, ExternalPost sent, CancellationToken cancellation)
     {
-        var (before, version) = Journal.Durable;
-        if (before.Ignores(post) || before.Ignores(sent))
+        var version = Journal.Durable.Version;
+        var past = await lookup.History(Id, cancellation);
+        var before = past.Update;
+        var isReleased = before.Published is not null || before.PublishAt is not null;
+        var isDraftOfReleased = !post.Draft.Publish && isReleased && past.Writer != PostWriter.Mirror;
+        if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isDraftOfReleased)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
             return (await GetExternal(command.By, cancellation)).Select(it => it with { Result = MirrorResult.Ignored });
         }
 
-        var (revised, isOld) = await TryRevise(command, before.ChangeTo(post), cancellation, isMirrored: true);
+        var (revised, isOld) = await TryFollow(command, before.ChangeTo(post), past, PostWriter.Mirror, cancellation);
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
         return isOld ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
+    }
+
+    private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryFollow(
+        Command command, UpdateChange change, PostHistory past, PostWriter by, CancellationToken cancellation)
+    {
+        // A file that was deleted, or of which another version is sent, cannot be kept.
+        var stored = await history.Content(cancellation);
+        var files = await lookup.Files(past.Update.Owner, past.Update.Said.AllFiles, cancellation);
+        var sent = await lookup.Files(past.Update.Owner, change.Files ?? [], cancellation);
+        files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
+        return await TryRevise(command, change, cancellation, new(past, stored with { Files = files }, by));
     }
 }

@@ -16,13 +16,25 @@ internal sealed partial class UpdateGrain
     private async Task KeepRemoved(
         OrganisationId owner, ImmutableArray<UpdateText> sent, SourceId? source, string? externalId, CancellationToken cancellation)
     {
-        var hashes = sent.Hashes().Select(it => it.Hash);
-        if (Exists || !await lost.IsRemoved(Journal.Stream, UpdateRemovals.Endings, hashes, cancellation))
+        if (Exists)
         {
             return;
         }
 
+        var hashes = sent.Hashes().Select(it => it.Hash);
         UpdateWithdrawn withdrawn = new(RemovalContext.Reason.Hash, Clock.Now());
+        if (!await lost.IsRemoved(Journal.Stream, UpdateRemovals.Endings, hashes, cancellation))
+        {
+            // Only the mirror may undo its own deletion.
+            string[] deletion = [UpdateRemovals.WithdrawnAtSource];
+            if (source is null || !await lost.IsRemoved(Journal.Stream, deletion, hashes: [], cancellation))
+            {
+                return;
+            }
+
+            withdrawn = withdrawn with { AtSource = true };
+        }
+
         await RecordPlaceholder(Caller.System, owner, source, externalId, withdrawn, RemovalContext.Reason, cancellation);
     }
 

@@ -65,10 +65,11 @@ internal sealed partial class UpdateGrain
 
     /// <returns>The outcome, and true if the files or pictures changed meanwhile, so that nothing was decided.</returns>
     private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryRevise(
-        Command command, UpdateChange change, CancellationToken cancellation, bool isMirrored = false)
+        Command command, UpdateChange change, CancellationToken cancellation, PostRevision? post = null)
     {
         var before = Journal.Durable.State;
         change = await ResolvePictures(change, before, cancellation);
+        change = post?.Merge(change) ?? change;
         var files = change.Files is { } ids ? await lookup.Files(before.Owner, ids, cancellation) : (ImmutableArray<AttachedFile>?)null;
         var networks = change.Then is { IsNow: true } && before.State != UpdateState.Published
             ? change.Networks ?? before.Said.Networks : [.. (change.Networks ?? []).Except(before.Said.Networks)];
@@ -95,12 +96,12 @@ internal sealed partial class UpdateGrain
         var (replaced, writings) = change is { ErasesOldFiles: true, ErasesEarlier: false }
             ? await history.ReplacedBy(attached ?? before.Said, cancellation) : (null, 0);
         var reason = WrittenText.Of("", Replaced);
-        AppendExtras extras = replaced is null ? AppendExtras.None with { Texts = stored, RememberNothing = isMirrored }
+        AppendExtras extras = replaced is null ? AppendExtras.None with { Texts = stored, RememberNothing = post is not null }
             : new([.. stored, reason], [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]);
 
         var isOld = false;
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
-        var closed = await GrainFactory.ClosedAmong(change.Then is null && !isMirrored ? invited : invited.Add(before.Owner), command.By, cancellation);
+        var closed = await GrainFactory.ClosedAmong(change.Then is null && post is null ? invited : invited.Add(before.Owner), command.By, cancellation);
         var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.Picture, change.PictureAlt));
         var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
         var outcome = change.ErasesEarlier ? await EraseEarlier(command, Decide, stored, revision: null, cancellation)
@@ -110,16 +111,17 @@ internal sealed partial class UpdateGrain
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer who)
         {
-            if (!isMirrored)
+            if (post is null)
             {
                 return DecideChange(update, who);
             }
 
             // The change was worked out from the earlier state, and staff may have taken the update over since.
-            isOld = update.IsLocked || update.Writings != before.Writings;
+            isOld = post.History.IsBehind(update) || update.Writings != before.Writings;
             return isOld
                 ? UpdateRefusals.WrittenMeanwhile
-                : update.Mirror(who, it => DecideChange(it, who), Clock.Now()).UnlessClosed(closed, update.Joining);
+                : update.FollowPost(who, post.Takeover, it => DecideChange(it, who), Clock.Now())
+                    .UnlessClosed(closed, update.Joining);
         }
 
         Decision<UpdateEvent> DecideChange(Update update, UpdateViewer who)

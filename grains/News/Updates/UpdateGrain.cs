@@ -116,12 +116,12 @@ internal sealed partial class UpdateGrain(
             var before = Journal.Durable.State;
 
             // The URL of an imported update can contain its title, and so can the id of an external one.
-            var link = before.Said.Texts.All(it => before.IsRedacted(it.Hash) || said.Contains(it))
-                ? before.Imported?.LinkHash ?? before.External?.IdHash : null;
+            var erasesAll = before.Said.Texts.All(it => before.IsRedacted(it.Hash) || said.Contains(it));
+            var origins = erasesAll ? before.OriginHashes() : [];
             AppendExtras extras = new(
                 [reason],
                 [
-                    ErasedTexts.Erase(Journal.Stream, [.. said.Select(it => it.Hash), .. link is null ? [] : new[] { link }, .. attached.Attached]),
+                    ErasedTexts.Erase(Journal.Stream, [.. said.Select(it => it.Hash), .. origins, .. attached.Attached]),
                     .. pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
                     .. FileTables.EraseWith(attached.Files, Id),
                     .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
@@ -130,7 +130,7 @@ internal sealed partial class UpdateGrain(
             Decision<UpdateEvent> Decide(Update it, UpdateViewer who)
             {
                 isOld = it.Writings != writings;
-                var decision = it.Redact(who, redaction, said, reason.Hash, Clock.Now(), pictures, link, attached);
+                var decision = it.Redact(who, redaction, said, reason.Hash, Clock.Now(), pictures, origins, attached);
                 return isOld && decision.Refusal is null ? UpdateRefusals.WrittenMeanwhile : decision;
             }
 

@@ -40,6 +40,26 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         row => (new UpdateId(row.Text("id")), (int)row.Long("revision"), row.TextOrNull("mirrored") is not null),
         cancellation);
 
+    /// <summary>Reads who wrote what in an update, without activating it. It need not exist.</summary>
+    public async Task<PostHistory> History(UpdateId update, CancellationToken cancellation)
+    {
+        var stream = $"update/u:{update}";
+        var events = await readModel.Query(
+            $"SELECT command, type, payload FROM journal WHERE stream = {stream} ORDER BY version",
+            row => (row.TextOrNull("command") ?? "",
+                EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))),
+            cancellation);
+        var history = PostHistory.Of(events);
+
+        // Deleting an only picture leaves no event in the update.
+        if (history.Update.Said.Picture is { } lead && !(await grains.Picture(lead).Get(cancellation)).Succeeded)
+        {
+            return history with { HasErasures = true };
+        }
+
+        return history;
+    }
+
     /// <summary>Returns those of the pictures that the owner does not have.</summary>
     public async Task<ImmutableArray<PictureId>> MissingPictures(
         OrganisationId owner, IEnumerable<PictureId> pictures, CancellationToken cancellation)

@@ -11,8 +11,9 @@ namespace NetworkBackend.Updates;
 /// <summary>Withdrawn updates, deleted and unscheduled drafts, ended consents, and networks that an update has left.</summary>
 internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 {
+    public const string WithdrawnAtSource = "withdrawn-at-source";
+
     private const string Withdrawn = "withdrawn";
-    private const string WithdrawnAtSource = "withdrawn-at-source";
     private const string Deleted = "deleted";
     private const string Unscheduled = "unscheduled";
     private const string ConsentEnded = "consent-ended";
@@ -55,10 +56,15 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     {
         _ when state.IsWithdrawnForGood => Decision.AlreadySo,
         Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
-        WithdrawnAtSource => state.WithdrawAtSource(state.SystemEditor, RemovalContext.Reason.Hash, context.Now),
+
+        // The backup can be older than the mirror's takeover, so neither step asks for an external id.
+        WithdrawnAtSource
+            when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
+            new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now, AtSource: true),
+        MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
+            state.WritingOf(state.Said, context.Now),
         Deleted => state.Delete(state.SystemEditor, context.Now),
         Unscheduled => state.Unschedule(state.SystemEditor),
-        MirroringEnded when state.External is { IsTakenOver: false } => Write(state, state.Said, atSource: false, context.Now),
         Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
 
         // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
@@ -94,14 +100,6 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         }
 
         var said = update.Said with { Networks = update.Said.Networks.Remove(network) };
-
-        // Whether a mirrored update still follows its website is a step of its own.
-        var atSource = update.External is not null;
-        return Write(update, said, atSource, now);
+        return update.WritingOf(said, now);
     }
-
-    private static Decision<UpdateEvent> Write(Update update, ContentHashes said, bool atSource, DateTimeOffset now) =>
-        update.State == UpdateState.Published
-            ? new UpdateRevised(update.Revision + 1, said, now, atSource)
-            : new UpdateEdited(said, atSource);
 }

@@ -38,6 +38,7 @@ internal static class UpdateViews
             Unconfirmed = isFull ? it.Unconfirmed : [],
             Removals = isFull && by.MayReadFor(it.Owner) ? await Removals(it, stream, texts, cancellation) : [],
             DeclinedEarlierText = isFull && by.MayReadFor(it.Owner) ? it.DeclinedEarlierText : [],
+            IsMirrored = isFull && it.External is not null,
             Unread = isFull ? it.Unread : [],
             Answered = by.MayReadFor(it.Owner) && isFull ? it.Answered : [],
         };

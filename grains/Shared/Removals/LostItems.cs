@@ -9,6 +9,9 @@ namespace NetworkBackend.Shared.Removals;
 /// </summary>
 internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISingleton
 {
+    /// <summary>A step that takes nothing away. It says that its item can also come again under this id.</summary>
+    public static Removal KnownAs(string alias) => new("known-as", alias);
+
     /// <summary>True if an upload with an external id was erased.</summary>
     public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation)
     {
@@ -32,10 +35,22 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
             return false;
         }
 
-        var taken = await readModel.Query(
-            $"SELECT step FROM removal WHERE stream = {stream} AND NOT reversed", row => row.Text("step"), cancellation);
-        var erased = await readModel.Query(
-            $"SELECT id FROM erasure WHERE kind = 'text' AND owner = {stream}", row => row.Text("id"), cancellation);
-        return taken.Intersect(steps).Any() || erased.Intersect(hashes).Any();
+        var alias = KnownAs(GrainAccess.IdOfStream(stream)).Step;
+        var others = await readModel.Query(
+            $"SELECT stream FROM removal WHERE step = {alias}", row => row.Text("stream"), cancellation);
+        foreach (var item in others.Prepend(stream))
+        {
+            var taken = await readModel.Query(
+                $"SELECT step FROM removal WHERE stream = {item} AND NOT reversed",
+                row => row.Text("step"), cancellation);
+            var erased = await readModel.Query(
+                $"SELECT id FROM erasure WHERE kind = 'text' AND owner = {item}", row => row.Text("id"), cancellation);
+            if (taken.Intersect(steps).Any() || erased.Intersect(hashes).Any())
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 }

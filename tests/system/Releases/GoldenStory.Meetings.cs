@@ -86,6 +86,8 @@ internal sealed partial class GoldenStory
         var taken = (await by.GetFromJsonAsync<JsonElement>("/v1/updates?centre=havang&limit=50")).GetProperty("items").EnumerateArray()
             .First(it => it.GetRawText().Contains("Ny daglig leder", StringComparison.Ordinal)).GetProperty("id").GetString();
         await Send(HttpMethod.Post, $"/v1/updates/{taken}/merge", new { into = own.Split('/')[^1] });
+        var mirrored = new { texts = Texts("Kafékveld på fredag"), originalUrl = "https://havang.example.org/a1" };
+        await Send(HttpMethod.Put, "/v1/external-updates/havang/a1", mirrored);
     }
 
     private async Task Webhooks()

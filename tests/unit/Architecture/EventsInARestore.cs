@@ -60,7 +60,7 @@ public class EventsInARestore
         file: stored
         help: written
         hours: checked tidied followed
-        intake: item_taken item_recognised address_recorded merge_proposed merge_dismissed
+        intake: item_taken item_recognised address_recorded alias_recorded merge_proposed merge_dismissed
         key: issued
         member: created changed
         membership: invited applied agreed
@@ -75,7 +75,7 @@ public class EventsInARestore
         source: registered changed moved resumed failing silent healthy
         sync: begun finished
         update: drafted centres_invited answers_read published schedule_missed external_id_assigned reinstated
-        update: merged draft_restored
+        update: merged draft_restored writer_changed
         webhook: registered changed enabled
         """;
 

@@ -41,8 +41,11 @@ internal static class OriginalFields
             "Opphavleg dato (kan ikkje endrast etter publisering)",
             "Original date (cannot change after publication)"];
         public string IsMirrored => words[
-            "Denne saken kom fra nettstedet deres. Når noen har endret den her, følger den ikke lenger rettinger der.",
-            "Denne saka kom frå nettstaden dykkar. Når nokon har endra henne her, følgjer ho ikkje lenger rettingar der.",
-            "This update came from your website. Once someone has changed it here, it no longer follows corrections there."];
+            "Denne saken kom fra nettstedet deres. Dere kan endre emneord, tema og nettverk her. "
+                + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",
+            "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
+                + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der.",
+            "This update came from your website. You can change its tags, topics and networks here. "
+                + "Once someone has changed anything else, it no longer follows corrections there."];
     }
 }

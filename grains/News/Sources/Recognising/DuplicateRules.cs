@@ -69,6 +69,10 @@ internal static partial class DuplicateRules
     public static bool AreNear(NewsText text, DateTimeOffset? published, DateTimeOffset known, bool isOfOneSource) =>
         published is not { } at || (at - known).Duration() <= (isOfOneSource || SaysToday().IsMatch(text.Whole) ? sameDay : Near);
 
+    /// <summary>True unless two dates tell posts apart. One may lack its time of day, or its time zone.</summary>
+    public static bool HaveOneDate(DateTimeOffset? published, DateTimeOffset known) =>
+        published is not { } at || (at - known).Duration() < TimeSpan.FromDays(1);
+
     /// <summary>True if a page without ids has a new item, such as next week's programme: another title, published days later.</summary>
     public static bool IsNextOnPage(string title, DateTimeOffset? published, string knownTitle, DateTimeOffset known) =>
         published is { } at && (at - known).Duration() > Near && Fingerprint.Normal(title) != Fingerprint.Normal(knownTitle);

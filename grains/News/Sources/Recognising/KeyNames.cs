@@ -23,6 +23,9 @@ internal static class KeyNames
     /// <summary>The same for a post of a WordPress export.</summary>
     public const string Export = "export:";
 
+    /// <summary>The id that a mirrored or exported post would have got, had its update not existed.</summary>
+    public const string Alias = "alias:";
+
     /// <summary>A URL that several items share, so that it identifies none of them.</summary>
     public const string Page = "page:";
 

@@ -72,7 +72,7 @@ internal sealed partial class RemovableThings
     {
         var deleted = $"/v1/external-updates/{owner}/1";
         var edited = $"/v1/external-updates/{owner}/2";
-        var post = new { texts = story };
+        var post = new { texts = RestartedServer.InBokmal("Speilet", "Fra nettstedet.") };
         await server.Do("PUT", deleted, post);
         var id = (await server.Do("PUT", edited, post)).Text("id");
         return

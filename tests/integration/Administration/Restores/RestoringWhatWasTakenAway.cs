@@ -26,6 +26,8 @@ public class RestoringWhatWasTakenAway
         }
 
         LostPosts posts = new(server, await server.Gateway.Centre());
+        LostTakeovers takeovers = new(server, await server.Gateway.Centre());
+        await takeovers.Import();
         var merged = $"/v1/centres/{await server.Gateway.Centre()}";
         Assert.Empty((await Missing(things)).Select(it => it.Name));
         await server.Subjects("kari");
@@ -38,6 +40,7 @@ public class RestoringWhatWasTakenAway
         }
 
         await posts.SendAndRemove();
+        await takeovers.TakeOverAndRemove();
         const string LostCentre = "nytt-senter";
         await server.Do("PUT", $"/v1/centres/{LostCentre}", new { kind = "local", name = "Nytt senter" });
         await server.Do("POST", $"{merged}/close", new { successor = LostCentre });
@@ -48,6 +51,7 @@ public class RestoringWhatWasTakenAway
         Assert.True(taken.Count == 0, $"Seed {Trials.Seed}: {string.Join(", ", taken.Select(it => it.Name))}");
         await Task.WhenAll(items.Select(it => it.IsRestored()));
         await posts.StayAway();
+        await takeovers.StayAway();
         Assert.DoesNotContain(LostCentre, await server.Text(merged), StringComparison.Ordinal);
         var listed = await server.Service<IGrainFactory>().Restores.Repeated(Caller.System, "en", default);
         Assert.NotEmpty(listed);

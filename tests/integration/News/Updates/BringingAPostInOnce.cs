@@ -1,11 +1,5 @@
-using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Silo.Hosting;
-using NetworkBackend.Silo.Storage.Databases;
-using NetworkBackend.Tests.Gateway;
+using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Silo;
-using NetworkBackend.Tests.Site;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Storage;
 
@@ -13,17 +7,8 @@ namespace NetworkBackend.Tests.Updates;
 
 /// <summary>One website comes in by a source (S), a WordPress export (W) and a mirror (M).</summary>
 [Trait("Size", "rest")]
-public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSources(gateway)
+public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFromSources(gateway)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*");
-    private static readonly object reason = new { reason = "Etter ønske" };
-    private string[] titles = ["Bål"];
-    private string? source;
-
-    private string Host => $"{Centre}.example";
-
-    private string Posts => $"/v1/external-updates/{Centre}";
-
     [Theory]
     [InlineData("SWM"), InlineData("SMW"), InlineData("WSM"), InlineData("WMS"), InlineData("MSW"), InlineData("MWS")]
     public async Task lists_each_post_once_and_keeps_what_staff_did(string order)
@@ -32,6 +17,8 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         await Bring(order[0]);
         var first = await PathOf("Bål");
         await AssertLinkIsResolved(first);
+        await AssertListed([.. titles.Order()]);
+        (await Editor.Patch(first, new { topics = (string[])["hope"] }, anyVersion)).IsStatus(200);
         await Withdraw("Trukket");
         await Erase("Slettet");
         (await Editor.Patch(await PathOf("Redigert"), new { texts = Texts("Vår tekst") }, anyVersion)).IsStatus(200);
@@ -45,7 +32,8 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
             await AssertListed("Bål", "Vår tekst");
         }
 
-        Assert.Equal(order[0] == 'M' ? "published" : "merged", (await Gateway.Public.Get(first)).Text("state"));
+        Assert.Equal("published", (await Gateway.Public.Get(first)).Text("state"));
+        await AssertHasEveryPart(first);
         Assert.Equal("changed", (await Send("Bål", "Rettet")).Text("result"));
         Assert.Equal("ignored", (await Send("Redigert", "Deres tekst")).Text("result"));
         await AssertListed("Rettet", "Vår tekst");
@@ -58,6 +46,118 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         await Bring('W');
         await AssertListed();
         await Bring('M');
+        await AssertListed("Bål");
+        await AssertHasEveryPart(first);
+        Assert.Equal(titles.Length, seen.Count);
+        Assert.Equal(titles.Length, (await Editor.Get($"/v1/updates?centre={Centre}")).Items.Count());
+    }
+
+    [Fact]
+    public async Task a_mirror_removes_the_main_picture_once_and_repeated_runs_change_nothing()
+    {
+        await Bring('W');
+        var sent = await Send("Bål", "Bål");
+        await Bring('W');
+        await Bring('S');
+
+        Assert.Equal(sent.Tag, (await Send("Bål", "Bål")).Tag);
+        Assert.Equal(["Galleri"], await AltTexts(sent));
+        Assert.Equal(sent.Text("id"), (await Editor.Get($"{Posts}/Bål")).Text("id"));
+    }
+
+    [Fact]
+    public async Task a_tag_from_the_desk_stays_and_the_correction_arrives()
+    {
+        await Bring('W');
+        var id = (await Send("Bål", "Navngitt")).Text("id");
+        using var staff = await Visitor.For(Gateway, Centre);
+        await staff.Open($"/desk/{Centre}/saker/{id}");
+        Assert.Contains("kom fra nettstedet deres", staff.Text, StringComparison.Ordinal);
+        var tags = staff.Page.QuerySelector("input[value=friluft]")!.GetAttribute("name")!;
+        await staff.Press("Lagre endringen", (tags, null), ("nye-emneord", "kaffe"));
+
+        var post = new { texts = Texts("Anonym"), tags = (string[])["friluft", "sommer"] };
+        Assert.Equal(["kaffe", "sommer"], Values(await Editor.Put($"{Posts}/Bål", post), "tags"));
+        Assert.Equal(["kaffe"], Values(await Send("Bål", "Anonym"), "tags"));
+        await AssertListed("Anonym");
+    }
+
+    [Theory, InlineData("Felles tur", false), InlineData("Andre ord", true)]
+    public async Task what_staff_wrote_is_neither_doubled_nor_overwritten_nor_deleted(string title, bool hasAddress)
+    {
+        var originalUrl = hasAddress ? AddressOf("1") : null;
+        await Editor.Post("/v1/updates", new { owner = Centre, texts = Texts(title), originalUrl, publish = true });
+
+        Assert.Equal("ignored", (await Send("1", "Felles tur")).Text("result"));
+        Assert.Equal("ignored", (await Send("1", "Rettet")).Text("result"));
+        (await Editor.Delete($"{Posts}/1")).IsStatus(204);
+        await AssertListed(title);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task new_ids_double_nothing_and_bring_back_nothing(bool deletesFirst)
+    {
+        titles = ["Bål", "Trukket", "Slettet"];
+        await Bring('S');
+        await Bring('M');
+        await Withdraw("Trukket");
+        await Erase("Slettet");
+        await AssertListed("Bål");
+        if (deletesFirst)
+        {
+            (await Editor.Delete($"{Posts}/Bål")).IsStatus(204);
+        }
+
+        await Send("ny-1", "Bål", AddressOf("Bål"));
+        await Send("ny-2", "Ny tittel", AddressOf("Trukket"));
+        await Send("ny-3", "Slettet", AddressOf("Slettet"));
+        (await Editor.Delete($"{Posts}/Bål")).IsStatus(204);
+
+        await AssertListed("Bål");
+        Assert.Single(seen);
+        Assert.True((await Editor.Get($"{Posts}/ny-3")).Json.GetProperty("locked").GetBoolean());
+        Assert.Contains((await Editor.Get(Posts)).Items, it => it.GetProperty("externalId").ValueEquals("ny-1"));
+    }
+
+    [Fact]
+    public async Task a_source_with_new_ids_brings_back_nothing()
+    {
+        string FeedOf(string system) => Feed(
+            Named($"{system}-1", "en", "Trukket", "Første sak.") + Named($"{system}-2", "to", "Slettet", "Andre sak."));
+        source = await Registered(FeedOf("gammel"));
+        await Polled(source);
+        await Withdraw("Trukket");
+        await Erase("Slettet");
+
+        Serve(FeedOf("ny"));
+        await Polled(source);
+
+        await AssertListed();
+    }
+
+    [Theory, InlineData("nyheter"), InlineData("")]
+    public async Task an_erased_post_without_an_address_of_its_own_is_known_by_text_and_date(string path)
+    {
+        await SendDated("1", "En", "2024-05-01");
+        await SendDated("2", "To", "2024-05-01");
+        await Erase("En");
+
+        Assert.Equal("ignored", (await SendDated("ny-1", "En", "2024-05-01")).Text("result"));
+        Assert.Equal("created", (await SendDated("3", "En", "2024-05-08")).Text("result"));
+
+        Task<Reply> SendDated(string id, string title, string originalDate) => Editor.Put(
+            $"{Posts}/{id}", new { texts = Texts(title), originalUrl = $"https://{Host}/{path}", originalDate });
+    }
+
+    [Fact]
+    public async Task a_key_that_may_not_publish_cannot_rewrite_a_published_post()
+    {
+        await Bring('S');
+        var program = await Gateway.KeyFor(Centre, "editor", "updates.write");
+
+        var reply = await program.Put($"{Posts}/1", new { texts = Texts("Rettet"), originalUrl = AddressOf("Bål") });
+
+        reply.IsProblem(403, "update.publish_out_of_scope");
         await AssertListed("Bål");
     }
 
@@ -104,9 +204,9 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
     {
         var page = $"https://{Host}/{path}";
         await Send("1", "En", page);
-        await Withdraw("En");
         await Send("2", "To", page);
-        await Send("3", "Tre", page);
+        await Withdraw("En");
+        (await Send("3", "Tre", page)).IsStatus(201);
         await Editor.Delete($"{Posts}/3");
 
         await AssertListed("To");
@@ -143,7 +243,7 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
     }
 
     [Theory, InlineData("S"), InlineData("SW"), InlineData("SWM")]
-    public async Task erases_the_merged_copies_at_once(string ways)
+    public async Task an_erasure_leaves_no_text_address_or_id_of_any_writer(string ways)
     {
         var name = Gateway.Name("navngitt");
         titles = [name];
@@ -167,6 +267,9 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         await Bring('S');
         var first = await PathOf(name);
         await Bring('W');
+
+        // Without its address, it becomes a second copy, as in earlier releases.
+        await Editor.Put($"{Posts}/1", new { texts = Texts(name) });
         await Send("1", name, AddressOf(name));
 
         var corrected = new { texts = Texts("Anonym"), originalUrl = AddressOf(name), eraseEarlier = true };
@@ -192,83 +295,5 @@ public sealed class BringingAPostInOnce(RunningGateway gateway) : NewsFromSource
         (await Editor.Delete($"{Posts}/{post.GetProperty("externalId")}")).IsStatus(204);
 
         await AssertListed();
-    }
-
-    private async Task AssertNotStored(string name)
-    {
-        var tables = await EveryTable.Contents(Gateway.Services.GetRequiredService<IDatabase>());
-        var texts = string.Concat(tables.Where(it => it.Item1 == "content").Select(it => it.Text));
-        Assert.NotEmpty(texts);
-        Assert.DoesNotContain(name, texts, StringComparison.Ordinal);
-    }
-
-    /// <summary>Each way has other words, so that only the address can tell.</summary>
-    private static string TextOf(string words) => $"<p>{words} <a href=\"../pamelding/\">Mer</a></p>";
-
-    private static object[] Texts(string title) => [new { language = "nb", title, body = TextOf("Fra programmet.") }];
-
-    private static string SlugOf(string title) => Uri.EscapeDataString(title).ToLowerInvariant();
-
-    private string AddressOf(string title) => $"https://{Host}/{SlugOf(title)}/";
-
-    private Task Bring(char way) => way switch
-    {
-        'S' => Poll(),
-        'W' => Import(),
-        _ => Task.WhenAll(titles.Select(it => Send(it, it))),
-    };
-
-    private async Task Poll(bool held = false)
-    {
-        var items = titles.Select((title, age) => GivenFeeds.Item(
-            title, TextOf($"Et utdrag om {title}."),
-            $"<link>{AddressOf(title)}</link><pubDate>{yesterday.AddDays(-10 - age):R}</pubDate>"));
-        source ??= await Registered(GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"), held: held);
-        await Polled(source);
-    }
-
-    private async Task Import(string folder = "")
-    {
-        WordPressFile site = new(Host);
-        foreach (var title in titles)
-        {
-            site.Add(title, TextOf("Hele saken."), SlugOf(title), path: $"{folder}/{SlugOf(title)}/");
-        }
-
-        var file = site.Save(Databases.Folder());
-        await NetworkSilo.ImportWordPress(Gateway.Services, new(file, Uploads: null, Centre), (_, _) => { }, default);
-    }
-
-    private async Task<Reply> Send(string id, string title, string? address = null)
-    {
-        var reply =
-            await Editor.Put($"{Posts}/{id}", new { texts = Texts(title), originalUrl = address ?? AddressOf(id) });
-        Assert.InRange(reply.Status, 200, 201);
-        return reply;
-    }
-
-    private async Task<string> Withdraw(string title)
-    {
-        var path = await PathOf(title);
-        (await Editor.Post($"{path}/withdraw", reason, anyVersion)).IsStatus(200);
-        return path;
-    }
-
-    private async Task Erase(string title) =>
-        (await Editor.Post($"{await Withdraw(title)}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
-
-    private async Task<IEnumerable<JsonElement>> Entries() =>
-        (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items;
-
-    private async Task<string> PathOf(string title) =>
-        $"/v1/updates/{(await Entries()).Single(it => it.GetProperty("title").ValueEquals(title)).GetProperty("update")}";
-
-    private async Task AssertListed(params string[] expected) =>
-        Assert.Equal(expected, (await Entries()).Select(it => $"{it.GetProperty("title")}").Order());
-
-    private async Task AssertLinkIsResolved(string path)
-    {
-        var html = (await Gateway.Public.Get(path)).Json.GetProperty("texts")[0].GetProperty("html").GetString();
-        Assert.Contains($"href=\"https://{Host}/pamelding/\"", html, StringComparison.Ordinal);
     }
 }

@@ -35,12 +35,16 @@ internal static class NightlyMirror
             var picture = post.Image is { } image
                 ? await client.Uploads.PictureAsync(image.Content, new(owner, image.Alt, image.Url))
                 : null;
-            await client.ExternalUpdates.PutAsync(owner, post.Id, new([new("nb", post.Title, post.Body)])
+            var update = await client.ExternalUpdates.PutAsync(owner, post.Id, new([new("nb", post.Title, post.Body)])
             {
                 Picture = picture?.Id,
                 OriginalUrl = post.Url,
                 OriginalDate = post.Date,
             });
+            if (update.Result == "ignored")
+            {
+                await Console.Error.WriteLineAsync($"Post {post.Id} was ignored: see {update.Id}.");
+            }
         }
 
         async Task Attempt(string id, Func<Task> step)

@@ -1,0 +1,144 @@
+using System.Collections.Immutable;
+using NetworkBackend.Pictures;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>Who writes an update. A later one in this list outranks an earlier one. The names are stored.</summary>
+internal enum PostWriter
+{
+    Source,
+    Export,
+    Mirror,
+    Staff,
+}
+
+/// <summary>A label, file or picture of an update.</summary>
+internal readonly record struct PostPart(string Kind, string Value)
+{
+    public const string Topic = "topic";
+    public const string Tag = "tag";
+    public const string Network = "network";
+    public const string File = "file";
+    public const string Picture = "picture";
+
+    public static HashSet<PostPart> AllOf(ContentHashes said) =>
+    [
+        .. said.Topics.Select(it => new PostPart(Topic, it)),
+        .. said.Tags.Select(it => new PostPart(Tag, it)),
+        .. said.Networks.Select(it => new PostPart(Network, it.Value)),
+        .. said.AllFiles.Select(it => new PostPart(File, it.Value)),
+        .. said.PictureIds().Select(it => new PostPart(Picture, it.Value)),
+    ];
+}
+
+/// <summary>
+/// Who wrote what in an update that a website's post became. It is no part of the update's state, because only the
+/// ids of their commands tell the events of a WordPress import from those of staff.
+/// </summary>
+internal sealed record PostHistory
+{
+    /// <summary>The beginning of the ids of the WordPress import's commands.</summary>
+    public const string ExportCommands = "wordpress:";
+
+    public Update Update { get; private init; } = Update.None;
+
+    /// <summary>Who writes the text. It is <see cref="PostWriter.Staff"/> only if they created the update.</summary>
+    public PostWriter Writer { get; private init; }
+
+    /// <summary>True if staff wrote it, or changed more than its labels.</summary>
+    public bool IsEdited { get; private init; }
+
+    /// <summary>True if words or a photograph were erased, which another writer would bring back.</summary>
+    public bool HasErasures { get; init; }
+
+    /// <summary>True while only its website has withdrawn it.</summary>
+    public bool IsDeletedAtSource { get; private init; }
+
+    /// <summary>Who last added each part.</summary>
+    public ImmutableDictionary<PostPart, PostWriter> AddedBy { get; private init; } = [];
+
+    public ImmutableHashSet<PostPart> RemovedByStaff { get; private init; } = [];
+
+    /// <summary>All pictures that a WordPress import has ever added.</summary>
+    public ImmutableHashSet<PictureId> ExportedPictures { get; private init; } = [];
+
+    /// <inheritdoc cref="WriterChanged.MediaHashes"/>
+    public ImmutableArray<string> InheritedMedia { get; private init; } = [];
+
+    public bool IsLive => Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
+
+    public bool AcceptsExport => IsLive && !IsEdited && !HasErasures && Update.External is not { IsTakenOver: true };
+
+    /// <summary>Once a mirror writes the text, <see cref="Update.Ignores"/> alone decides.</summary>
+    public bool AcceptsMirror =>
+        Writer == PostWriter.Mirror || ((IsLive || IsDeletedAtSource) && !IsEdited && !HasErasures);
+
+    /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
+    public static PostHistory Of(IReadOnlyList<(string Command, UpdateEvent Change)> events)
+    {
+        var isCreatedByMirror = events.Any(it => it.Change is ExternalIdAssigned { Alias: null });
+        PostHistory history = new();
+        foreach (var (command, change) in events)
+        {
+            var writer = change switch
+            {
+                _ when command.StartsWith(ExportCommands, StringComparison.Ordinal) => PostWriter.Export,
+                UpdateDrafted { Imported: not null } => PostWriter.Source,
+                UpdateDrafted when isCreatedByMirror => PostWriter.Mirror,
+                UpdateEdited { AtSource: true } or UpdateRevised { AtSource: true } => history.Writer,
+                _ => PostWriter.Staff,
+            };
+            history = history.With(change, writer) with { Update = history.Update.With(change) };
+        }
+
+        return history with { HasErasures = !history.Update.Redactions.IsEmpty };
+    }
+
+    /// <summary>True if something has happened since that could change what a writer may do.</summary>
+    public bool IsBehind(Update now) => now.Writings != Update.Writings || now.State != Update.State
+        || now.Redactions.Length != Update.Redactions.Length || now.IsLocked != Update.IsLocked;
+
+    /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
+    public PostHistory With(WriterChanged change)
+    {
+        var addedBy = AddedBy;
+        if (Update.Said.Picture is { } lead)
+        {
+            addedBy = addedBy.SetItem(new(PostPart.Picture, lead.Value), change.Writer);
+        }
+
+        return this with { Writer = change.Writer, AddedBy = addedBy, InheritedMedia = change.MediaHashes };
+    }
+
+    private PostHistory With(UpdateEvent change, PostWriter by) => change switch
+    {
+        UpdateDrafted drafted => Written(drafted.Said, by) with { Writer = by },
+        UpdateEdited edited => Written(edited.Said, by),
+        UpdateRevised revised => Written(revised.Said, by),
+        WriterChanged changed => With(changed),
+        UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
+        UpdateReinstated => this with { IsDeletedAtSource = false },
+        _ => this,
+    };
+
+    private PostHistory Written(ContentHashes said, PostWriter by)
+    {
+        var before = PostPart.AllOf(Update.Said);
+        var after = PostPart.AllOf(said);
+        var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
+        var written = this with { AddedBy = AddedBy.SetItems(added) };
+        return by switch
+        {
+            PostWriter.Staff => written with
+            {
+                IsEdited = IsEdited || !said.DiffersOnlyInLabels(Update.Said),
+                RemovedByStaff = RemovedByStaff.Union(before).Except(after),
+            },
+            PostWriter.Export => written with
+            {
+                ExportedPictures = ExportedPictures.Union(said.PictureIds().Except(Update.Said.PictureIds())),
+            },
+            _ => written,
+        };
+    }
+}

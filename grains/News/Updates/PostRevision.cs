@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using NetworkBackend.Files;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Updates;
+
+/// <summary>What a mirror or an import changes in an update. It replaces only the parts that it added. Pure.</summary>
+internal sealed class PostRevision
+{
+    private readonly PostWriter _by;
+    private readonly UpdateContent _stored;
+
+    public PostRevision(PostHistory history, UpdateContent stored, PostWriter by)
+    {
+        _by = by;
+        _stored = stored;
+        History = history;
+        if (by > history.Writer)
+        {
+            Takeover = new(by, [.. stored.Media.Select(HashOf)]);
+            History = history.With(Takeover);
+        }
+    }
+
+    /// <summary>The history that the change is worked out from.</summary>
+    public PostHistory History { get; }
+
+    /// <summary>Null unless the writer outranks the one that has written the text so far.</summary>
+    public WriterChanged? Takeover { get; }
+
+    private bool WritesText => _by == History.Writer;
+
+    /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
+    public UpdateChange Merge(UpdateChange sent) => sent with
+    {
+        Texts = WritesText ? sent.Texts : null,
+        Then = WritesText ? sent.Then : null,
+        Topics = Labels(PostPart.Topic, sent.Topics, _stored.Topics),
+        Tags = Labels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
+        Networks = Labels(PostPart.Network, sent.Networks, _stored.Networks),
+        Files = Files(sent.Files ?? []),
+        Pictures = Pictures(sent.Pictures ?? []),
+        Media = sent.Media is { } media ? Media(media) : null,
+    };
+
+    private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
+
+    private bool IsOfOthers(string kind, string value) => History.AddedBy.GetValueOrDefault(new(kind, value)) != _by;
+
+    private ImmutableArray<T>? Labels<T>(
+        string kind, ImmutableArray<T>? sent, ImmutableArray<T> stored, int most = int.MaxValue)
+    {
+        if (sent is null)
+        {
+            return null;
+        }
+
+        var kept = stored.Where(it => IsOfOthers(kind, $"{it}")).ToList();
+        var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new(kind, $"{it}")));
+        ImmutableArray<T> labels = [.. kept.Union(wanted).Take(most)];
+
+        // Two writers would otherwise take turns at sorting them.
+        var isUnchanged = (kept.Count > 0 || _by == PostWriter.Export) && labels.ToHashSet().SetEquals(stored);
+        return isUnchanged ? stored : labels;
+    }
+
+    /// <summary>An import only adds files, because it may run without the uploads folder.</summary>
+    private ImmutableArray<FileId> Files(ImmutableArray<FileId> sent)
+    {
+        var stored = _stored.Files.Select(it => it.Id);
+        if (_by == PostWriter.Export)
+        {
+            return [.. stored.Union(sent)];
+        }
+
+        return [.. sent.Union(stored.Where(it => IsOfOthers(PostPart.File, it.Value)))];
+    }
+
+    private ImmutableArray<UpdatePicture> Pictures(ImmutableArray<UpdatePicture> sent)
+    {
+        var kept = _stored.Pictures.Where(it => IsOfOthers(PostPart.Picture, it.Id.Value));
+        if (!WritesText)
+        {
+            return [.. kept.UnionBy(sent, it => it.Id).Take(UpdatePicture.Most)];
+        }
+
+        var further = kept.ExceptBy(sent.Select(it => it.Id), it => it.Id);
+        return [.. sent, .. further.Take(UpdatePicture.Most - sent.Length)];
+    }
+
+    private ImmutableArray<MediaLink> Media(ImmutableArray<MediaLink> sent)
+    {
+        var kept = _stored.Media.Where(it => History.InheritedMedia.Contains(HashOf(it)));
+        var further = kept.ExceptBy(sent.Select(it => it.Url), it => it.Url);
+        return [.. sent, .. further.Take(MediaLink.Most - sent.Length)];
+    }
+}

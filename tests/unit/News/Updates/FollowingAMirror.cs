@@ -1,0 +1,36 @@
+using NetworkBackend.Updates;
+using static NetworkBackend.Tests.Updates.Example;
+
+namespace NetworkBackend.Tests.Updates;
+
+public class FollowingAMirror
+{
+    private static readonly Update mirrored = Published.With(new ExternalIdAssigned("hash"));
+    private static readonly ContentHashes labelled = mirrored.Said with { Tags = ["rus"], Networks = [new("nord")] };
+    private static readonly UpdateChange bare = new(Content.Texts, Topics: [], Tags: [], Networks: [], Invite: null);
+
+    [Fact]
+    public void labels_do_not_lock() => Assert.False(mirrored.With(mirrored.WritingOf(labelled, Noon)).IsLocked);
+
+    [Fact]
+    public void labels_with_a_picture_lock() =>
+        Assert.True(mirrored.With(mirrored.WritingOf(labelled with { Picture = new("pic-aaaaaaaa") }, Noon)).IsLocked);
+
+    [Fact]
+    public void labels_that_locked_in_an_earlier_release_still_do() =>
+        Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLocked);
+
+    [Fact]
+    public void the_sound_of_a_source_stays_and_the_mirrors_own_goes()
+    {
+        MediaLink sound = new(MediaKind.Sound, "https://senteret.example/1.mp3");
+        ImportedFrom source = new(new("src-website0"), LinkHash: null, labelled.Texts[0]);
+        var history = PostHistory.Of([("", new UpdateDrafted(Kbt, labelled, Noon, Noon, Imported: source))]);
+        PostRevision first = new(history, Content with { Media = [sound] }, PostWriter.Mirror);
+
+        var stored = Content with { Media = [sound with { Url = "https://senteret.example/2.mp3" }, sound] };
+        PostRevision second = new(first.History, stored, PostWriter.Mirror);
+
+        Assert.Equal(sound, Assert.Single(second.Merge(bare with { Media = [] }).Media!.Value));
+    }
+}
