@@ -377,6 +377,18 @@ tests:
         eval_time: 55m
         exp_samples: [{ labels: "{}", value: 1 }]
 
+  - name: an e-mail waits for more than an hour
+    interval: 1m
+    input_series:
+      - series: 'network_mail_age_seconds{host_name="a"}'
+        values: 0+60x90
+    alert_rule_test:
+      - { eval_time: 59m, alertname: MailUndelivered, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="MailUndelivered",alertstate="firing"})
+        eval_time: 70m
+        exp_samples: [{ labels: "{}", value: 1 }]
+
   - name: the certificate enters its last 14 days
     interval: 1m
     input_series:

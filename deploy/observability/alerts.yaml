@@ -227,6 +227,13 @@ groups:
         annotations:
           summary: "The outbox has messages that are older than three minutes."
           runbook: docs/operate/runbook.md#a-feed-is-outdated
+      - alert: MailUndelivered
+        expr: max(network_mail_age_seconds) > 3600
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: "An e-mail has waited for more than an hour. Participants may not know of a change or a free seat."
+          runbook: docs/operate/runbook.md#e-mail-is-not-sent
       - alert: WebhooksDelayed
         expr: max(network_webhooks_behind_seconds) > 180
         for: 2m
