@@ -39,11 +39,15 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open", hearing.Id), cancellation));
         NewResponse response = new(
             lead, centres, "nb", new(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners), false,
-            [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))]);
-        DemoSteps.Check(await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation));
-        if (hearing.Signing || hearing.Deadline is not null)
+            [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))])
         {
-            await CollectSignatures(hearing, hearing.Deadline is null ? [] : centres, cancellation);
+            LeadFinishes = hearing.Deadline is null,
+            Asks = hearing.Signing,
+        };
+        DemoSteps.Check(await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation));
+        if (hearing.Deadline is not null)
+        {
+            await CollectSignatures(hearing, centres, cancellation);
         }
     }
 

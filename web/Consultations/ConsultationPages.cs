@@ -97,7 +97,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
     }
 
     /// <summary>Matches the section that centres call "Kort sagt" or the like, up to the next heading.</summary>
-    [GeneratedRegex(@"^##? (?:\d+\\?\. )?(?:Kort sagt|Kort fortalt|Sammendrag|Samandrag|Oppsummering|In short|Summary)[ \r]*\n(.+?)(?=^#{1,2} |\z)",
+    [GeneratedRegex(
+        @"^(?<level>#{1,3}) (?:\d+\\?\. )?(?:Kort sagt|Kort fortalt|Sammendrag|Samandrag|Oppsummering|In short|Summary)"
+        + @"[ \r]*\n(.+?)(?=^(?:##?|\k<level>) |\z)",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Summary();
 

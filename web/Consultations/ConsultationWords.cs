@@ -9,10 +9,10 @@ internal static class ConsultationWords
 {
     extension(SiteWords words)
     {
-        public string AsksAndWeAnswered => words[
-            "spurte. Sentrene svarte sammen",
-            "spurde. Sentera svarte saman",
-            "asked. The centres responded together on"];
+        public string AskedAndAnswered(string signers) => words[
+            $"spurte. {signers} svarte", $"spurde. {signers} svarte", $"asked. {signers} responded on"];
+        public string OfEarlierDraft => words[
+            "gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "concerns an earlier draft"];
         public string Asks => words["spør.", "spør.", "is asking for views."];
         public string InShort => words["Kort sagt", "Kort sagt", "In short"];
         public string DownloadAnswer => words["Last ned svaret", "Last ned svaret", "Download the response"];
@@ -78,8 +78,10 @@ internal static class ConsultationWords
             _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Day(it.Deadline, words, at.Now)}",
         };
 
-        public string Of(Verdict verdict) => verdict switch
+        public string Of(Verdict verdict, bool exceptsSections) => verdict switch
         {
+            Verdict.SignExcept when !exceptsSections => words[
+                "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
             Verdict.Sign => words["Signert", "Signert", "Signed"],
             Verdict.SignExcept => words["Signert med unntak", "Signert med unntak", "Signed with exceptions"],
             Verdict.Dissent => words["Uenig, med egne ord", "Usamd, med eigne ord", "Disagrees, in its own words"],

@@ -95,6 +95,7 @@ internal static class ConsultationApiRules
           text.
         - If an op-ed gets another `title` or `issuer`, every verdict lapses on all sections, and must be given again.
           Send both with the verdict to be sure that they are what the leader read.
+        - `sign-except` with `text` and without `except` signs the whole text, with a reservation that is exported.
         - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
         """);
 }

@@ -15,6 +15,19 @@ internal static class JointTextApiRules
         sign-off, the reminders count back from it.
         """);
 
+    public static ApiRule FromTheDesk => new(
+        [ConsultationOperations.PutSection, ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse],
+        """
+        A text with `leadFinishes` takes comments, amendments and the lead's corrections while it is `signing` or
+        `ready`, also after the deadline. A correction makes dissents and abstentions lapse too, and is refused if it
+        has unconfirmed findings. The lead can submit the text as soon as the quorum rule allows it.
+        """);
+
+    public static ApiRule Extending => new([ConsultationOperations.ChangeConsultation], """
+        If the schedule has ended the sign-off, a later deadline or schedule resumes the work where it stopped. That
+        does not apply after the lead has ended the sign-off or abandoned the response.
+        """);
+
     public static ApiRule Adding => new([ConsultationOperations.AddParty], """
         The party takes part at once, and writes the sections that all parties write. `quorum` stays the same. A `ready`
         response returns to `signing` while there is time for the new party's verdict.

@@ -153,7 +153,7 @@ internal sealed record VerdictRequest
     [MaxLength(200), Distinct]
     public ImmutableArray<int> Except { get; init; } = [];
 
-    /// <summary>The reasons for a dissent or for exceptions, in Markdown.</summary>
+    /// <summary>A reservation, or the reasons for a dissent or for exceptions, in Markdown.</summary>
     [StringLength(GivenVerdictLimits.Text)]
     public string? Text { get; init; }
 
@@ -259,6 +259,10 @@ internal sealed record JointResponseResponse(
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }
 
+    /// <summary>True for a text that was begun at the desk: no date ends the work, and its lead finishes it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LeadFinishes { get; init; }
+
     /// <summary>The length of an op-ed, with spaces and subheadings, and without headline and byline.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Characters { get; init; }
@@ -287,6 +291,7 @@ internal sealed record JointResponseResponse(
         SignOffOver: it.IsSignOffOver)
     {
         Kind = it.Kind,
+        LeadFinishes = it.LeadFinishes,
         Characters = it.Characters,
         Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
         Tag = EntityTag.Of(it.Version),

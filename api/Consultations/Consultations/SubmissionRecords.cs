@@ -118,7 +118,12 @@ internal sealed record OutcomeRequest
 /// <summary>An organisation named in a submitted response, with its verdict.</summary>
 internal sealed record SignatoryResponse(OrganisationId Centre, string Name, Verdict Verdict, DateTimeOffset At, ImmutableArray<int> Except)
 {
-    public static SignatoryResponse From(Signatory it) => new(it.Centre, it.Name, it.Verdict, it.At, it.Except);
+    /// <summary>True for a dissent or abstention that was not repeated after a correction.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ForEarlierDraft { get; init; }
+
+    public static SignatoryResponse From(Signatory it) =>
+        new(it.Centre, it.Name, it.Verdict, it.At, it.Except) { ForEarlierDraft = it.IsForEarlierDraft };
 }
 
 /// <summary>A section as it was signed.</summary>

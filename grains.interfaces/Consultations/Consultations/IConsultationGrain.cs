@@ -85,6 +85,11 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// <summary>Deletes a section from the text. Its versions stay. For the lead, while the text is drafted. Idempotent.</summary>
     [Alias("delete-section")] Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation);
 
+    /// <summary>
+    /// True if the title, the sections and the statements that the caller may read have all these words.
+    /// </summary>
+    [Alias("mentions")] Task<bool> Mentions(Caller by, string words, CancellationToken cancellation);
+
     /// <summary>Returns the current version of a section.</summary>
     [Alias("section")] Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation);
 
@@ -143,6 +148,10 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("accept-previewed-amendment")] Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
         Command command, int id, int? version, CancellationToken cancellation);
 
+    /// <summary>The same, and confirms findings in the resulting text.</summary>
+    [Alias("accept-reviewed-amendment")] Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
+        Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation);
+
     /// <summary>
     /// Proposes an amendment that collides again, as a new one on version <paramref name="basedOn"/> of its section, and closes
     /// the old one. For the organisation that proposed it.
@@ -183,6 +192,14 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// confirmed or unconfirmed ones. Findings in hidden verdicts are hidden too.
     /// </summary>
     [Alias("findings")] Task<Outcome<ImmutableArray<FindingView>>> Findings(Caller by, bool? confirmed, int after, int limit, CancellationToken cancellation);
+
+    /// <summary>Returns the unconfirmed findings that a section would have with this text. Stores nothing.</summary>
+    [Alias("findings-in-section")] Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
+        Caller by, int number, SectionText text, CancellationToken cancellation);
+
+    /// <summary>The same for the statement in a party's verdict. For its leaders.</summary>
+    [Alias("findings-in-statement")] Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
+        Caller by, OrganisationId party, string statement, CancellationToken cancellation);
 
     /// <summary>Confirms that a finding may be published. For people, not machine clients. Idempotent.</summary>
     [Alias("confirm-finding")] Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation);

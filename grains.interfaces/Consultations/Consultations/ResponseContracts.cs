@@ -53,7 +53,7 @@ public enum Verdict
     /// <summary>Signs all sections.</summary>
     Sign,
 
-    /// <summary>Signs all but some sections.</summary>
+    /// <summary>Signs all but some sections, or with a reservation in words.</summary>
     SignExcept,
 
     /// <summary>Dissents, with a statement.</summary>
@@ -91,6 +91,14 @@ public sealed partial record NewResponse(
     /// <summary>A change of the consultation in the same transaction, such as its network and topics.</summary>
     [Id(1)]
     public ConsultationChange? Change { get; init; }
+
+    /// <summary>True if no date ends the work: the parties discuss and answer until the lead finishes it.</summary>
+    [Id(2)]
+    public bool LeadFinishes { get; init; }
+
+    /// <summary>With <see cref="LeadFinishes"/>: true to ask for verdicts in the same transaction.</summary>
+    [Id(3)]
+    public bool Asks { get; init; }
 }
 
 /// <summary>The content of a section.</summary>
@@ -107,7 +115,12 @@ public sealed partial record SectionText(
     [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Text,
     ImmutableArray<OrganisationId>? Contributors,
     PartSource? Source = null,
-    bool Replaces = false);
+    bool Replaces = false)
+{
+    /// <summary>The findings that the author confirms. Parties are never asked about a text with others.</summary>
+    [Id(0)]
+    public ImmutableArray<FindingId> Confirmed { get; init; } = [];
+}
 
 /// <summary>A section without its text.</summary>
 /// <param name="Number">Counts from 1.</param>
@@ -163,6 +176,10 @@ public sealed partial record GivenVerdict(
     /// <summary>The issuer or newspaper that was read; null to accept the current one.</summary>
     [Id(1)]
     public string? Issuer { get; init; }
+
+    /// <summary>The findings in the statement that its author confirms.</summary>
+    [Id(2)]
+    public ImmutableArray<FindingId> Confirmed { get; init; } = [];
 }
 
 /// <summary>A section in the version that somebody read.</summary>
@@ -241,6 +258,30 @@ public sealed partial record ResponseView(
     /// <summary>True if the lead can end the sign-off now. False while verdicts are hidden.</summary>
     [Id(5)]
     public bool CanEndSigning { get; init; }
+
+    /// <summary>True if no date ends the work: the parties discuss and answer until the lead finishes it.</summary>
+    [Id(6)]
+    public bool LeadFinishes { get; init; }
+
+    /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
+    [Id(7)]
+    public bool IsAsking { get; init; }
+
+    /// <summary>True if the plan ended the sign-off, so that a later date resumes it.</summary>
+    [Id(8)]
+    public bool IsStoppedByClock { get; init; }
+
+    /// <summary>What finishing the text would mean now; null if it cannot be finished.</summary>
+    [Id(9)]
+    public FinishPreview? IfFinished { get; init; }
+
+    /// <summary>True if the parties can comment and propose amendments now.</summary>
+    [Id(10)]
+    public bool TakesComments { get; init; }
+
+    /// <summary>True if the parties can give or change their verdicts now.</summary>
+    [Id(11)]
+    public bool TakesVerdicts { get; init; }
 }
 
 /// <summary>A step that a response requires from an organisation.</summary>

@@ -71,6 +71,10 @@ public sealed partial record NewSubmission(
     /// <summary>True if this only makes the file, and a person sends it afterwards.</summary>
     [Id(0)]
     public bool IsUnsent { get; init; }
+
+    /// <summary>The <see cref="FinishPreview.Digest"/> that the lead saw; null to accept the current one.</summary>
+    [Id(1)]
+    public string? Previewed { get; init; }
 }
 
 /// <summary>The contact person in a response. Telephone number and e-mail address are the centre's by default.</summary>
@@ -141,7 +145,13 @@ public sealed partial record OutcomePoint(
 /// <param name="At">When it was given.</param>
 /// <param name="Except">The sections that it excludes.</param>
 [GenerateSerializer, Immutable, Alias("signatory")]
-public sealed partial record Signatory(OrganisationId Centre, string Name, Verdict Verdict, DateTimeOffset At, ImmutableArray<int> Except);
+public sealed partial record Signatory(
+    OrganisationId Centre, string Name, Verdict Verdict, DateTimeOffset At, ImmutableArray<int> Except)
+{
+    /// <summary>True for a no that was not repeated after a correction.</summary>
+    [Id(0)]
+    public bool IsForEarlierDraft { get; init; }
+}
 
 /// <summary>A submitted response. Public.</summary>
 /// <param name="Consultation">The consultation that it responds to.</param>

@@ -55,6 +55,6 @@ internal sealed partial record Consultation
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
         var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer;
-        return IsOpEd && isNew && !Response.Verdicts.IsEmpty ? [change, new HeadlineChanged()] : [change];
+        return IsOpEd && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
     }
 }

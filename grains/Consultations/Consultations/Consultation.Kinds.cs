@@ -22,7 +22,7 @@ internal sealed partial record Consultation
 
     /// <summary>The time limits that decisions enforce. The deadline of an op-ed is only its authors' aim.</summary>
     [JsonIgnore]
-    public ConsultationPlan Plan => IsOpEd ? Planning.Unlimited : Milestones;
+    public ConsultationPlan Plan => IsOpEd || Response.LeadFinishes ? Planning.Unlimited : Milestones;
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
@@ -79,6 +79,10 @@ internal sealed partial record Consultation
 
         return change.Profile.HeldAt == Profile.HeldAt ? response : response.WithHearingMoved();
     }
+
+    /// <summary>Nothing but the plan ends a sign-off at the very instant of its stop.</summary>
+    private JointResponse ResponseAfter(SignOffEnded ended) =>
+        Response.With(ended) with { StoppedIn = ended.At == Plan.SignOffStop ? Response.State : null };
 
     private bool IsLate(DateTimeOffset now) => !IsOpEd && now > ReadyBy;
 

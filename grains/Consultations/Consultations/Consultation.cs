@@ -64,7 +64,18 @@ internal sealed partial record Consultation
     /// <param name="change">The requested change.</param>
     /// <param name="now">The current time.</param>
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
-    public Decision<ConsultationEvent> Change(Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates = false)
+    public Decision<ConsultationEvent> Change(
+        Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates = false) =>
+        ChangeDetails(by, basedOn, change, now, coordinates).Then(events => With(events).ResumeIfLater(Plan, now));
+
+    private Decision<ConsultationEvent> ResumeIfLater(ConsultationPlan before, DateTimeOffset now)
+    {
+        var hasMoreTime = Plan.SignOffStop > before.SignOffStop && Plan.SignOffStop > now;
+        return hasMoreTime && State == ConsultationState.Open ? Response.ResumeSignOff() : Decision.AlreadySo;
+    }
+
+    private Decision<ConsultationEvent> ChangeDetails(
+        Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates)
     {
         var (requested, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (null, null);
         var (heldAt, notHeldAt) = change.HeldAt is { } held ? Oslo.InstantOf(held) : (Profile.HeldAt, null);
@@ -98,7 +109,7 @@ internal sealed partial record Consultation
             : Response.State == ResponseState.Submitted && changesOnlyNetwork ? Corrected(profile)
             : State == ConsultationState.Closed && !IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
             : Response.State == ResponseState.Submitted && !movesOnlyHearing ? ConsultationRefusals.IsSubmitted
-            : Response.State is ResponseState.Signing or ResponseState.Ready
+            : Response.State is ResponseState.Signing or ResponseState.Ready && !Response.IsAsking
                 && (profile.Title, profile.Issuer, profile.Reference) != (Profile.Title, Profile.Issuer, Profile.Reference)
                 ? ConsultationRefusals.BeingSigned
             : IsOver && readyBy > now
@@ -123,6 +134,7 @@ internal sealed partial record Consultation
         (response.OpensConsultation ? Open(by, now, facts.Coordinates) : Decision.AlreadySo)
             .Then(events => response.Change is { } change ? With(events).Change(by, null, change, now, facts.Coordinates) : Decision.AlreadySo)
             .Then(events => Response.Begin(by, With(events), response, facts, sections, now))
+            .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
             .Unless(SectionTextFields.All.CheckEach(response.Sections, []));
 
     public Decision<ConsultationEvent> Close(Caller by) => (ForItself(by), State) switch
@@ -157,7 +169,9 @@ internal sealed partial record Consultation
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
     public Refusal? CannotSubmit(Caller by, NewSubmission it, DateTimeOffset now) =>
-        Response.CannotSubmit(by, it, HasAgreedNotes ? null : NotOpenTo(by, now));
+        Response.CannotSubmit(by, it, HasAgreedNotes ? null : NotOpenTo(by, now))
+        ?? (it.Previewed is null || it.Previewed == Response.PreviewDigest ? null
+            : ConsultationRefusals.ChangedMeanwhile);
 
     /// <param name="by">The caller.</param>
     /// <param name="it">The requested submission.</param>
@@ -203,6 +217,7 @@ internal sealed partial record Consultation
         ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
         ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
         ConsultationClosed it => this with { Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline },
+        SignOffEnded it => this with { Response = ResponseAfter(it) },
         ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with { Revision = Revision + 1, Response = Response.With(change) },
         ResponseRedacted { Part: ResponsePart.Title } =>
             this with { Revision = Revision + 1, Response = Response.With(change), IsTitleErased = true },
@@ -217,6 +232,7 @@ internal sealed partial record Consultation
     {
         ConsultationState.Unknown => ConsultationRefusals.NotFound,
         _ when by.IsOperator => null,
+        _ when Response.LeadFinishes && (State == ConsultationState.Open || IsOver) => null,
         ConsultationState.Discovered => ConsultationRefusals.NotOpen,
         ConsultationState.Closed => ConsultationRefusals.IsClosed,
         _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,

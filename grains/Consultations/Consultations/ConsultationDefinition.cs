@@ -31,7 +31,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     /// <summary>The titles of sections. All other texts of a response have hashes of their own, and the description of a hearing is its issuer's.</summary>
     public EventTexts Texts { get; } = EventTexts.At("section.title", "reason");
 
-    public int SnapshotForm => 4;
+    public int SnapshotForm => 5;
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
@@ -70,6 +70,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         VerdictGiven { Verdict: var it } => $"gave the verdict of {it.Centre} on the response to {id}",
         CentresReminded => $"reminded the centres that had not answered of the response to {id}",
         SignOffEnded it => $"ended the sign-off of the response to {id}: {WordOf(it.Outcome)}",
+        SignOffResumed => $"resumed the work on the response to {id} with a later date",
         ResponseReady => $"marked the response to {id} as ready",
         ResponseNotReady => $"marked the response to {id} as no longer ready",
         FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",

@@ -25,6 +25,7 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(VerdictGiven), "consultation.verdict_given")]
 [JsonDerivedType(typeof(CentresReminded), "consultation.centres_reminded")]
 [JsonDerivedType(typeof(SignOffEnded), "consultation.sign_off_ended")]
+[JsonDerivedType(typeof(SignOffResumed), "consultation.sign_off_resumed")]
 [JsonDerivedType(typeof(ResponseReady), "consultation.response_ready")]
 [JsonDerivedType(typeof(ResponseNotReady), "consultation.response_not_ready")]
 [JsonDerivedType(typeof(FindingConfirmed), "consultation.finding_confirmed")]
@@ -76,7 +77,11 @@ internal sealed record ConsultationTaken(OrganisationId Owner) : ConsultationEve
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, to which no automatic changes apply.</summary>
 internal sealed record ResponseBegun(
     OrganisationId Lead, ImmutableArray<OrganisationId> Centres, string Language, Quorum Quorum, bool HidesVerdicts, DateTimeOffset At,
-    bool LeftToOperator = false) : ConsultationEvent;
+    bool LeftToOperator = false) : ConsultationEvent
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LeadFinishes { get; init; }
+}
 
 /// <summary>A section was created or changed.</summary>
 /// <param name="Section">The new version, with the hash of its text.</param>
@@ -124,6 +129,10 @@ internal sealed record CentresReminded(ImmutableArray<OrganisationId> Centres, D
 /// <param name="Outcome">The result.</param>
 /// <param name="At">The planned time, or that of the lead's decision.</param>
 internal sealed record SignOffEnded(SignOffOutcome Outcome, DateTimeOffset At) : ConsultationEvent;
+
+/// <summary>A later date undid the planned end of the sign-off.</summary>
+/// <param name="State">The state in which the plan had stopped the work.</param>
+internal sealed record SignOffResumed(ResponseState State) : ConsultationEvent;
 
 internal sealed record ResponseReady : ConsultationEvent;
 

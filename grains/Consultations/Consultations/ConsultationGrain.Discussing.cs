@@ -5,7 +5,6 @@ using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Consultations;
 
@@ -36,8 +35,12 @@ internal sealed partial class ConsultationGrain
     public Task<Outcome<AmendmentShown>> AcceptAmendment(Command command, int id, CancellationToken cancellation) =>
         AcceptPreviewedAmendment(command, id, version: null, cancellation);
 
-    public async Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
-        Command command, int id, int? version, CancellationToken cancellation)
+    public Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
+        Command command, int id, int? version, CancellationToken cancellation) =>
+        AcceptReviewedAmendment(command, id, version, confirmed: [], cancellation);
+
+    public async Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
+        Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation)
     {
         for (var attempts = 5; ; attempts--)
         {
@@ -58,7 +61,9 @@ internal sealed partial class ConsultationGrain
             var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;
             var outcome = await Record(
                 command,
-                state => state.Response.Accept(command.By, id, carried?.Version ?? 0, written, state.NotOpenTo(command.By, Clock.Now())),
+                state => state.Response.Accept(
+                    command.By, id, carried?.Version ?? 0, written, state.NotOpenTo(command.By, Clock.Now()),
+                    confirmed),
                 carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
                 cancellation);
             if (outcome.Succeeded || outcome.Refusal.Code != ConsultationRefusals.WrittenMeanwhile.Code || attempts == 1)
@@ -143,9 +148,7 @@ internal sealed partial class ConsultationGrain
 
         var it = Journal.Durable.State;
         var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section => !it.Response.IsPart(section));
-        var steps = it.Response.StepsFor(organisation, it.Milestones, it.ReadyBy, !sections.IsEmpty)
-            .Where(step => !it.Profile.IsCancelled || step.Type == WaitingTypes.HearingCancelled);
-        return new ResponseSteps([.. steps], sections)
+        return new ResponseSteps(ResponseTasks.Of(it, organisation, !sections.IsEmpty, Clock.Now()), sections)
         {
             PartyChanges = it.Response.UnseenBy(organisation),
             Replaced = [.. it.Response.Replaced.Where(one => one.Of == organisation).Select(one => new ReplacedText(one.Section, one.Version, one.By))],

@@ -3,6 +3,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.PersonalData;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -23,6 +24,35 @@ internal sealed partial class ConsultationGrain
             .Where(one => confirmed is null || it.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
         return await Views(it, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
+    }
+
+    public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
+        Caller by, int number, SectionText text, CancellationToken cancellation)
+    {
+        var coordinates = await Coordinates(by, cancellation);
+        var state = Journal.Durable.State;
+        var notAllowed = state.Response.IsBegun ? Hidden(by) : Unknown(by) ?? state.ForOwner(by, coordinates);
+        var (section, stored, invalid) = ResponseTexts.Section(number, text);
+        if ((notAllowed ?? invalid) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var found = await findings.Preview(Id, section!, stored!.Body);
+        return Unconfirmed(found, section, party: null);
+    }
+
+    public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
+        Caller by, OrganisationId party, string statement, CancellationToken cancellation)
+    {
+        var notAllowed = Hidden(by) ?? (by.MayLead(party) ? null : ConsultationRefusals.NotALeader);
+        var (words, _, invalid) = ResponseTexts.Words(statement);
+        if ((notAllowed ?? invalid) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return Unconfirmed(await findings.Preview(Id, party, words!), section: null, party);
     }
 
     public async Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation)
@@ -154,15 +184,22 @@ internal sealed partial class ConsultationGrain
         if (number is { } which)
         {
             var section = of.Sections[which - 1];
-            var before = section.Title.Length + 2;
-            return findings.Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation)).ToDictionary(
-                ResponseFindings.IdOf,
-                it => it.From < section.Title.Length
-                    ? new FoundPart(true, it.From, Math.Min(it.To, section.Title.Length), it.Excerpt, it.Reason)
-                    : new FoundPart(false, it.From - before, it.To - before, it.Excerpt, it.Reason));
+            return findings.Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation))
+                .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, section.Title));
         }
 
         var words = await texts.Body(of.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
-        return findings.Of(Id, centre!.Value, words).ToDictionary(ResponseFindings.IdOf, it => new FoundPart(false, it.From, it.To, it.Excerpt, it.Reason));
+        return findings.Of(Id, centre!.Value, words)
+            .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, title: null));
     }
+
+    private ImmutableArray<FindingView> Unconfirmed(
+        ImmutableArray<Finding> found, Section? section, OrganisationId? party) =>
+    [
+        .. from finding in found.Take(ResponseFindings.Most)
+           let id = ResponseFindings.IdOf(finding)
+           where !Journal.Durable.State.Response.Confirmed.Contains(id)
+           let part = ResponseFindings.PartOf(finding, section?.Title)
+           select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false),
+    ];
 }

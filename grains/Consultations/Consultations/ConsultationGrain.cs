@@ -105,7 +105,9 @@ internal sealed partial class ConsultationGrain(
         var replaced = text.Replaces ? (await SectionHistory.Versions(readModel, Id, number, basedOn - 1, 1, [], cancellation)).FirstOrDefault() : null;
         var written = await findings.In(Id, section!, stored!.Body);
         var outcome = await Record(
-            command, it => it.Response.Write(command.By, basedOn, written, it.NotOpenTo(command.By, Clock.Now()), replaced?.Organisation)
+            command, it => it.Response
+                .Write(
+                    command.By, basedOn, written, it.NotOpenTo(command.By, Clock.Now()), replaced?.Organisation, text.Confirmed)
                 .Unless(SectionTextFields.All.Check(text)),
             AppendExtras.None with { Texts = [stored!] }, cancellation);
         return outcome switch
@@ -153,8 +155,9 @@ internal sealed partial class ConsultationGrain(
         var outcome = await Answer(
             command, it => it.Response.Advance(command.By, review, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
             AppendExtras.None, cancellation);
-        var before = review.Step == LockingStep.Freeze ? ResponseState.Drafting : ResponseState.Frozen;
-        return outcome.Value?.State == before ? ConsultationRefusals.FindingsOpen : outcome;
+        var isHeldUp = (outcome.Value?.State, review.Step)
+            is (ResponseState.Drafting, _) or (ResponseState.Frozen, LockingStep.BeginSigning);
+        return isHeldUp ? ConsultationRefusals.FindingsOpen : outcome;
     }
 
     public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
@@ -196,6 +199,7 @@ internal sealed partial class ConsultationGrain(
         return await Answer(
                 command,
                 it => it.Response.Judge(command.By, given, words, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+                    .Then(events => it.With(events).Response.ConfirmEach(command.By, verdict.Confirmed))
                     .Unless(GivenVerdictFields.All.Check(verdict) ?? it.CheckHeadline(verdict))
                         .UnlessClosed(closed, _ => closed),
                 AppendExtras.None with { Texts = stored }, cancellation);

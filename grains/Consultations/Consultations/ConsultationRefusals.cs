@@ -61,7 +61,7 @@ internal static class ConsultationRefusals
         RefusalKind.Conflict, "response.not_signing", "Verdicts are possible only during the sign-off and while the response is ready. See its `state`.");
     public static Refusal SignOffOver { get; } = new(
         RefusalKind.Conflict, "response.sign_off_over",
-        "The sign-off has ended, and the quorum rule has decided. To extend it, change the deadline or the schedule, and have the lead reopen the response.");
+        "The sign-off has ended, and the quorum rule has decided. A later deadline or schedule resumes it, unless the lead ended it.");
     public static Refusal IsSubmitted { get; } = new(RefusalKind.Conflict, "response.is_submitted", "The response is submitted and can no longer be changed.");
     public static Refusal NothingWritten { get; } = new(RefusalKind.Conflict, "response.nothing_written", "The response has no sections yet. Write one first.");
     public static Refusal NoReason { get; } = new(RefusalKind.Invalid, "response.no_reason", "Give a reason in `reason`. All participants see it.");
@@ -112,7 +112,9 @@ internal static class ConsultationRefusals
         RefusalKind.NotFound, "verdict.not_found", "The centre has given no verdict, or verdicts are hidden until all centres have given theirs.");
     public static Refusal NoVerdict { get; } = new(
         RefusalKind.Invalid, "verdict.none", "Send one of `sign`, `sign-except`, `dissent`, `abstain` and `no-comment`.");
-    public static Refusal NoException { get; } = new(RefusalKind.Invalid, "verdict.no_exception", "Name the excepted sections in `except`, or send `sign`.");
+    public static Refusal NoException { get; } = new(
+        RefusalKind.Invalid, "verdict.no_exception",
+        "Name the excepted sections in `except`, give the reservation in `text`, or send `sign`.");
     public static Refusal AllExcepted { get; } = new(
         RefusalKind.Invalid, "verdict.all_excepted", "A signature with exceptions must cover at least one section. Send `dissent` or `abstain` instead.");
     public static Refusal ExceptionsOfNothing { get; } = new(

@@ -44,7 +44,7 @@ internal sealed partial record JointResponse
     {
         { IsForEarlierHeadline: true } =>
             [.. Parts.Select(it => it.Number).Union(LapsedOn(given with { IsForEarlierHeadline = false }))],
-        { IsSignature: false } => [],
+        { IsSignature: false } when !LeadFinishes => [],
         _ =>
         [
             .. given.LapsedOn(Parts),

@@ -65,7 +65,9 @@ internal sealed partial record JointResponse
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
     /// <param name="notOpen">Why the consultation accepts no work; null if it does.</param>
-    public Decision<ConsultationEvent> Accept(Caller by, int id, int carriedTo, Section? written, Refusal? notOpen)
+    /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
+    public Decision<ConsultationEvent> Accept(
+        Caller by, int id, int carriedTo, Section? written, Refusal? notOpen, IEnumerable<FindingId>? confirmed = null)
     {
         if (CannotDecide(by, id, notOpen) is { } refusal)
         {
@@ -77,10 +79,15 @@ internal sealed partial record JointResponse
         return section.Version != carriedTo ? ConsultationRefusals.WrittenMeanwhile
             : written is null ? accepted
             : Check(written, Centres) is { } tooLong ? tooLong
-            : ImmutableArray.Create<ConsultationEvent>(
-                new SectionWritten(
-                    written with { Title = section.Title, Contributors = section.Contributors, Version = section.Version + 1, Source = section.Source }),
-                accepted);
+            : Corrected(by, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
+
+        Section Next(Section text) => text with
+        {
+            Title = section.Title,
+            Contributors = section.Contributors,
+            Version = section.Version + 1,
+            Source = section.Source,
+        };
     }
 
     public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? notOpen) =>
@@ -108,7 +115,8 @@ internal sealed partial record JointResponse
         var open = OpenAmendments.FirstOrDefault(it => it.Id == id);
         return ForStaff(by) ?? notOpen
             ?? (open is null ? (id >= 1 && id <= Amendments ? ConsultationRefusals.AmendmentDecided : ConsultationRefusals.NoAmendment)
-                : State is not (ResponseState.Drafting or ResponseState.Frozen) ? ConsultationRefusals.NotDiscussed
+                : !IsDiscussed ? ConsultationRefusals.NotDiscussed
+                : IsAsking ? ForLead(by)
                 : by.MayEditFor(Lead) || Sections[open.Section - 1].Contributors.Any(by.MayEditFor) ? null
                 : ConsultationRefusals.NotAContributor);
     }
@@ -118,7 +126,7 @@ internal sealed partial record JointResponse
     /// </summary>
     private Refusal? Discusses(Caller by, int section, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
         ForStaff(by) ?? notOpen
-            ?? (State is not (ResponseState.Drafting or ResponseState.Frozen) ? ConsultationRefusals.NotDiscussed
+            ?? (!IsDiscussed ? ConsultationRefusals.NotDiscussed
                 : now > plan.CommentStop && !by.IsOperator ? ConsultationRefusals.CommentsOver
                 : !IsPart(section) ? ConsultationRefusals.NoSection
                 : null);

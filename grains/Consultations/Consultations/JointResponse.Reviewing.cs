@@ -10,21 +10,32 @@ internal sealed partial record JointResponse
     /// <summary>Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.</summary>
     private bool IsTextReviewed => Parts.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
-    /// <summary>Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.</summary>
+    /// <summary>
+    /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.
+    /// </summary>
+    public Decision<ConsultationEvent> ConfirmEach(Caller by, IEnumerable<FindingId> findings)
+    {
+        Decision<ConsultationEvent> decision = Decision.AlreadySo;
+        var reviewed = this;
+        foreach (var id in findings.Intersect(Shown(by).Select(it => it.Finding.Id)))
+        {
+            var confirmation = reviewed.Confirm(by, id, notOpen: null);
+            decision = decision.Then(_ => confirmation);
+            reviewed = reviewed.With(confirmation.Events);
+        }
+
+        return decision;
+    }
+
+    /// <summary>
+    /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
+    /// </summary>
     public Decision<ConsultationEvent> Advance(
         Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
     {
         var step = StepFrom(this);
-        var (decision, reviewed) = (new Decision<ConsultationEvent>([], step.Refusal), this);
-
-        // A colleague can have removed a passage since it was shown.
-        foreach (var id in review.Confirmed.Intersect(Shown(by).Select(it => it.Finding.Id)))
-        {
-            var confirmation = reviewed.Confirm(by, id, notOpen);
-            decision = decision.Then(_ => confirmation);
-            reviewed = confirmation.Events.Aggregate(reviewed, (state, change) => state.With(change));
-        }
-
+        var decision = step.Refusal ?? ConfirmEach(by, review.Confirmed);
+        var reviewed = With(decision.Events);
         return reviewed.IsTextReviewed || step.Events.IsEmpty ? decision.Then(_ => StepFrom(reviewed))
             : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 

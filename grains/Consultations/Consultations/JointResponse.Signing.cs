@@ -9,6 +9,12 @@ namespace NetworkBackend.Consultations;
 /// <summary>Verdicts and the quorum rule.</summary>
 internal sealed partial record JointResponse
 {
+    /// <summary>The state in which the plan last stopped the work; null if the lead has ended it since.</summary>
+    public ResponseState? StoppedIn { get; init; }
+
+    [JsonIgnore]
+    public bool IsStoppedByClock => StoppedIn is not null && SignOff != SignOffOutcome.None && Submission is null;
+
     /// <summary>An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.</summary>
     [JsonIgnore]
     public bool CanEndSigning => HasQuorum || (Kind == JointTextKind.OpEd && QuorumOutcome == SignOffOutcome.SignersOnly);
@@ -34,7 +40,7 @@ internal sealed partial record JointResponse
                     : SignOff != SignOffOutcome.None || (now > plan.SignOffStop && !LeftToOperator) ? ConsultationRefusals.SignOffOver
                     : CheckWords(given, text) ?? CheckRead(given)
                         ?? (given.Findings.Length > ResponseFindings.Most ? ConsultationRefusals.TooManyFindings : null));
-        return refusal is not null ? refusal : Judge(given with { Read = [.. given.Read.Select(it => it with { Version = Sections[it.Number - 1].Version })] });
+        return refusal is not null ? refusal : Judge(given with { Read = ReadFor(given) });
     }
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
@@ -48,10 +54,14 @@ internal sealed partial record JointResponse
         _ => Advanced([new SignOffEnded(QuorumOutcome, now)]),
     };
 
+    public ImmutableArray<ConsultationEvent> ResumeSignOff() =>
+        IsStoppedByClock ? Advanced([new SignOffResumed(StoppedIn!.Value)]) : [];
+
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
     public bool IsCutShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
     {
-        return !LeftToOperator && SignOff == SignOffOutcome.None && Current(before) > now && Current(after) <= now;
+        return !LeftToOperator && !LeadFinishes && SignOff == SignOffOutcome.None
+            && Current(before) > now && Current(after) <= now;
 
         DateTimeOffset Current(ConsultationPlan plan) => State switch
         {
@@ -72,7 +82,7 @@ internal sealed partial record JointResponse
             yield break;
         }
 
-        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince)
+        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince && !LeadFinishes)
         {
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
@@ -84,7 +94,7 @@ internal sealed partial record JointResponse
             yield return new(next, () => [new CentresReminded([.. Unanswered], next)]);
         }
 
-        if (IsUnderWay && SignOff == SignOffOutcome.None)
+        if (IsUnderWay && SignOff == SignOffOutcome.None && !LeadFinishes)
         {
             // One microsecond later, because a verdict at the stop itself is still in time.
             yield return new(plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond), () => EndOfSignOff(plan.SignOffStop));
@@ -104,10 +114,16 @@ internal sealed partial record JointResponse
         return outcome == SignOffOutcome.NotSubmitted ? [ended, new ResponseAbandoned(null)] : Advanced([ended]);
     }
 
+    private JointResponse With(SignOffResumed resumed)
+    {
+        var after = this with { State = resumed.State, SignOff = SignOffOutcome.None, StoppedIn = null };
+        return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+    }
+
     /// <summary>Adds the change to or from the ready state, if the events cause one.</summary>
     private ImmutableArray<ConsultationEvent> Advanced(ImmutableArray<ConsultationEvent> events)
     {
-        var after = events.Aggregate(this, (it, change) => it.With(change));
+        var after = With(events);
         return (after.State, after.IsComplete) switch
         {
             (ResponseState.Signing, true) => events.Add(new ResponseReady()),
@@ -125,7 +141,8 @@ internal sealed partial record JointResponse
     private Refusal? CheckWords(CentreVerdict given, string? text) => given.Verdict switch
     {
         Verdict.None => ConsultationRefusals.NoVerdict,
-        Verdict.SignExcept when given.Except.IsEmpty => ConsultationRefusals.NoException,
+        Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
+            ConsultationRefusals.NoException,
         Verdict.SignExcept when given.Except.Any(it => !IsPart(it)) => ConsultationRefusals.NoSection,
         Verdict.SignExcept when given.Except.Distinct().Count() == Parts.Length => ConsultationRefusals.AllExcepted,
         not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,

@@ -28,15 +28,24 @@ internal sealed partial record JointResponse
 
     /// <summary>
     /// The verdicts named in the final text: all that are current. In an op-ed, or if it is submitted for its signatories only, just the signatures.
+    /// A no to an earlier draft is named as that.
     /// </summary>
     [JsonIgnore]
     public IEnumerable<CentreVerdict> Named => Centres
         .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
         .OfType<CentreVerdict>()
-        .Where(it => LapsedOn(it).IsEmpty && (it.IsSignature || !NamesSignersOnly));
+        .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
 
     [JsonIgnore]
     public bool NamesSignersOnly => ForSignersOnly || Kind == JointTextKind.OpEd;
+
+    [JsonIgnore]
+    public bool CanBeFinished => CannotFinish is null;
+
+    /// <summary>Changes with all that the lead reads before it finishes the text.</summary>
+    [JsonIgnore]
+    public string PreviewDigest =>
+        Digest.Of(JournalJson.Write(new { Centres, Verdicts, OpenAmendments, Text = Parts.Select(it => it.Hash) }));
 
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
     public IEnumerable<PlacedFinding> Shown(Caller by)
@@ -59,7 +68,8 @@ internal sealed partial record JointResponse
     public Refusal? CannotSubmit(Caller by, NewSubmission it, Refusal? notOpen) =>
         ForLead(by)
             ?? (State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : notOpen)
-            ?? (State != ResponseState.Ready ? NotReady : Check(new SubmissionChange(it.Channel, it.Receipt, it.Reference, it.PublishedUrl)))
+            ?? CannotFinish
+            ?? Check(new SubmissionChange(it.Channel, it.Receipt, it.Reference, it.PublishedUrl))
             ?? (it.IsUnsent && Kind == JointTextKind.OpEd ? ConsultationRefusals.NotPrinted : null)
             ?? (it.Contact is { } contact ? ResponseContactFields.All.Check(contact) : null);
 
@@ -83,10 +93,16 @@ internal sealed partial record JointResponse
         : points.SequenceEqual(Submission.Outcome) ? Decision.AlreadySo
         : new OutcomeRecorded(points);
 
-    /// <summary>The next step that is missing before the response is ready.</summary>
-    private Refusal NotReady => State != ResponseState.Signing ? ConsultationRefusals.NotReady
-        : IsSigned ? ConsultationRefusals.FindingsOpen
-        : ConsultationRefusals.NotReady;
+    /// <summary>The next step that is missing before the response can be submitted; null if none is.</summary>
+    private Refusal? CannotFinish => State switch
+    {
+        ResponseState.Ready => null,
+        not ResponseState.Signing => ConsultationRefusals.NotReady,
+        _ when IsSigned => ConsultationRefusals.FindingsOpen,
+        _ when !IsAsking || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
+        _ when OpenFindings.Any() => ConsultationRefusals.FindingsOpen,
+        _ => null,
+    };
 
     /// <summary>The unconfirmed findings in texts that will be published. Others do not delay the submission.</summary>
     private IEnumerable<PlacedFinding> OpenFindings
@@ -105,11 +121,11 @@ internal sealed partial record JointResponse
 
     /// <summary>
     /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead may do so too, so that an inactive centre
-    /// cannot block the submission.
+    /// cannot block the submission. A lead that finishes the text has no such end to wait for.
     /// </summary>
     private Refusal? ForFinding(Caller by, PlacedFinding it) =>
         by.Person is null ? ConsultationRefusals.FindingNeedsAPerson
-        : it.Centre is { } centre ? by.Organisation == centre || (SignOff != SignOffOutcome.None && by.MayEditFor(Lead)) ? null
+        : it.Centre is { } centre ? by.Organisation == centre || ((LeadFinishes || SignOff != SignOffOutcome.None) && by.MayEditFor(Lead)) ? null
             : ConsultationRefusals.FindingOfOthers
         : by.MayEditFor(Lead) || Sections[it.Section!.Value - 1].Contributors.Any(by.MayEditFor) ? null
         : ConsultationRefusals.NotAContributor;

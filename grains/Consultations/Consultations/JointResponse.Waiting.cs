@@ -23,7 +23,7 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Replaced, plan.DraftFreeze) { Section = replaced.Section, By = replaced.By };
         }
 
-        if (State is ResponseState.Drafting or ResponseState.Frozen && isAsked)
+        if (IsDiscussed && isAsked)
         {
             yield return new(WaitingTypes.Discussion, plan.CommentStop);
         }
@@ -33,7 +33,7 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Signing, plan.SignOffStop);
         }
 
-        if (State is ResponseState.Signing or ResponseState.Ready && SignOff == SignOffOutcome.None && Unanswered.Contains(organisation))
+        if (TakesVerdicts && Unanswered.Contains(organisation))
         {
             yield return new(WaitingTypes.Signature, plan.SignOffStop);
         }

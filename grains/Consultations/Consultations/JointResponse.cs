@@ -60,6 +60,9 @@ internal sealed partial record JointResponse
     /// <summary>The planned time of the last reminder that was sent.</summary>
     public DateTimeOffset? RemindedFor { get; init; }
 
+    /// <summary>The number of reminders so far.</summary>
+    public int Reminders { get; init; }
+
     [JsonIgnore]
     public bool IsBegun => State != ResponseState.None;
 
@@ -82,7 +85,8 @@ internal sealed partial record JointResponse
     public bool ShowsVerdicts => !HidesVerdicts || SignOff != SignOffOutcome.None || !Unanswered.Any() || State == ResponseState.Submitted;
 
     [JsonIgnore]
-    public bool ForSignersOnly => SignOff == SignOffOutcome.SignersOnly;
+    public bool ForSignersOnly =>
+        SignOff == SignOffOutcome.SignersOnly || (LeadFinishes && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>True if the caller may see the response before its submission.</summary>
     public bool Concerns(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
@@ -95,7 +99,8 @@ internal sealed partial record JointResponse
         Caller by, Consultation hearing, NewResponse it, ConsultationContext facts, ImmutableArray<Section> sections, DateTimeOffset now)
     {
         ImmutableArray<OrganisationId> centres = [it.Lead, .. it.Centres.Where(centre => centre != it.Lead).Distinct()];
-        var rule = by.IsOperator ? hearing.Rule : hearing.FittedRule(now);
+        var planned = by.IsOperator ? hearing.Rule : hearing.FittedRule(now);
+        var rule = it.LeadFinishes ? Planning.WithoutStops(hearing.Rule) : planned;
         var isLate = now > (hearing with { Rule = rule }).Plan.SignOffStop;
         var refusal = hearing.ForOwner(by, facts.Coordinates) ?? hearing.NotOpenTo(by, now)
             ?? (IsBegun ? ConsultationRefusals.ResponseExists
@@ -110,14 +115,16 @@ internal sealed partial record JointResponse
                 .. hearing.ForOwner(by) is not null && by.Organisation is { } owner ? new[] { new ConsultationTaken(owner) } : [],
                 .. rule == hearing.Rule ? [] : new[] { new ConsultationChanged(hearing.Profile, hearing.Deadline, rule) },
                 new ResponseBegun(it.Lead, centres, it.Language, it.Quorum with { MustSign = [.. it.Quorum.MustSign.Distinct()] }, it.HidesVerdicts, now,
-                    isLate),
+                    isLate) { LeadFinishes = it.LeadFinishes },
                 .. sections.Select((section, i) => new SectionWritten(
                     section with { Number = i + 1, Version = 1, Contributors = section.Contributors.IsEmpty ? centres : section.Contributors })),
             ]);
     }
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
-    public Decision<ConsultationEvent> Write(Caller by, int basedOn, Section written, Refusal? notOpen, OrganisationId? replaced = null)
+    public Decision<ConsultationEvent> Write(
+        Caller by, int basedOn, Section written, Refusal? notOpen, OrganisationId? replaced = null,
+        IEnumerable<FindingId>? confirmed = null)
     {
         var now = Sections.FirstOrDefault(it => it.Number == written.Number);
         var contributors = !written.Contributors.IsEmpty ? written.Contributors : now?.Contributors ?? Centres;
@@ -130,7 +137,7 @@ internal sealed partial record JointResponse
             : now is not null && basedOn != now.Version ? CommonRefusals.Stale(now.Version)
             : now is not null && next.Equals(now with { Version = next.Version }) && !Redacted.Contains(now.Stored) && IsPart(now.Number)
                 ? Decision.AlreadySo
-            : Written(by, next, replaced);
+            : Corrected(by, Written(by, next, replaced), next, confirmed ?? []);
     }
 
     public Decision<ConsultationEvent> Freeze(Caller by, Refusal? notOpen) => (ForLead(by) ?? notOpen, State) switch
@@ -147,6 +154,8 @@ internal sealed partial record JointResponse
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
+        _ when LeadFinishes && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
+        (_, ResponseState.Drafting) when LeadFinishes => ConsultationRefusals.NothingWritten,
         (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
         _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
         _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
@@ -181,6 +190,7 @@ internal sealed partial record JointResponse
             State = ResponseState.Drafting, Lead = it.Lead, Centres = it.Centres, Language = it.Language, Quorum = it.Quorum, HidesVerdicts = it.HidesVerdicts,
             DraftingSince = it.At,
             LeftToOperator = it.LeftToOperator,
+            LeadFinishes = it.LeadFinishes,
         },
         SectionWritten it => this with
         {
@@ -195,11 +205,14 @@ internal sealed partial record JointResponse
         ResponseFrozen => this with { State = ResponseState.Frozen },
         SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
         ResponseReopened it => With(it),
-        ResponseAbandoned it => this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash ?? ReasonHash },
+        ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
+        ResponseAbandoned it =>
+            this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash, StoppedIn = null },
         VerdictGiven it => this with { Verdicts = With(it.Verdict) },
         HeadlineChanged => this with { Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })] },
-        CentresReminded it => this with { RemindedFor = it.For },
+        CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
         SignOffEnded it => this with { SignOff = it.Outcome },
+        SignOffResumed it => With(it),
         ResponseReady => this with { State = ResponseState.Ready },
         ResponseNotReady => this with { State = ResponseState.Signing },
         FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
@@ -222,6 +235,9 @@ internal sealed partial record JointResponse
         _ => this,
     };
 
+    private JointResponse With(ImmutableArray<ConsultationEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
+
     private ImmutableArray<CentreVerdict> With(CentreVerdict verdict) =>
         Verdicts.Any(it => it.Centre == verdict.Centre) ? [.. Verdicts.Select(it => it.Centre == verdict.Centre ? verdict : it)] : Verdicts.Add(verdict);
 
@@ -233,7 +249,8 @@ internal sealed partial record JointResponse
     private Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
     private Refusal? MayWrite(Caller by, Section? now, ImmutableArray<OrganisationId> contributors) =>
-        State != ResponseState.Drafting ? ConsultationRefusals.NotDrafting
+        IsAsking && by.MayEditFor(Lead) ? null
+        : State != ResponseState.Drafting ? ConsultationRefusals.NotDrafting
         : by.MayEditFor(Lead) ? null
         : now is null ? ConsultationRefusals.NotTheLead
         : !now.Contributors.Any(by.MayEditFor) ? ConsultationRefusals.NotAContributor

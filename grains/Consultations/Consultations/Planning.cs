@@ -14,6 +14,9 @@ internal static class Planning
     /// <summary>A plan in which nothing is ever too late.</summary>
     public static ConsultationPlan Unlimited { get; } = new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
 
+    /// <summary>Keeps only the reminders, which then count from the deadline.</summary>
+    public static PlanRule WithoutStops(PlanRule rule) => ByHand with { ReminderDays = rule.ReminderDays };
+
     public static ConsultationPlan Of(DateTimeOffset deadline, PlanRule rule) => new(
         Oslo.DaysBefore(deadline, rule.DraftFreezeDays), Oslo.DaysBefore(deadline, rule.CommentStopDays), Oslo.DaysBefore(deadline, rule.SignOffStopDays));
 
@@ -31,7 +34,7 @@ internal static class Planning
         var days = (int)(deadline - now).TotalDays;
         if (days < 2)
         {
-            return rule with { DraftFreezeDays = 0, CommentStopDays = 0, SignOffStopDays = 0 };
+            return WithoutStops(rule);
         }
 
         var signOff = Math.Min(rule.SignOffStopDays, days switch { >= 14 => 3, >= 3 => 1, _ => 0 });

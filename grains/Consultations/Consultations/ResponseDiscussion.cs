@@ -95,13 +95,15 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
                 Amendment: JournalJson.Read<OpenAmendment>(row.Text("amendment")), State: row.Value<AmendmentState>("state"),
                 Reason: row.TextOrNull("reason_hash"), By: row.Author()),
             cancellation);
+        var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
+        var read = await texts.Bodies([.. hashes], cancellation);
         var amendments = ImmutableArray.CreateBuilder<AmendmentView>();
         foreach (var it in rows)
         {
-            var text = await texts.Body(it.Amendment.Stored, cancellation);
+            var text = read[it.Amendment.Stored];
             amendments.Add(new(
                 it.Amendment.Id, it.Amendment.Section, new(it.Amendment.BasedOn, it.Amendment.From, it.Amendment.To, text),
-                it.State, it.By.At, it.By.Person, it.By.Organisation, it.Reason is null ? null : await texts.Body(it.Reason, cancellation))
+                it.State, it.By.At, it.By.Person, it.By.Organisation, it.Reason is null ? null : read[it.Reason])
             {
                 Renews = it.Amendment.Renews,
             });

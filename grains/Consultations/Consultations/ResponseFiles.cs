@@ -114,7 +114,11 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             [.. parts.Select(section => new ResponseSection(places[section.Number], section.Title, bodies[section.Stored]))],
             [.. shown.Select(verdict => new OrganisationVerdict(
                 name[verdict.Centre], Word(verdict.Verdict), verdict.At, [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
-                verdict.TextHash is { } words ? bodies[words] : ""))])
+                verdict.TextHash is { } words ? bodies[words] : "")
+            {
+                IsReservation = verdict.IsReservation,
+                IsForEarlierDraft = !it.LapsedOn(verdict).IsEmpty,
+            })])
         {
             Sender = sender,
         };
@@ -128,9 +132,16 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     }
 
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
-    private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => IsLeadNamed(of) ? names[of.Lead] : "";
+    /// <remarks>If a lead finishes a text without signing it, the signers are its senders.</remarks>
+    private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => of switch
+    {
+        _ when IsLeadNamed(of) => names[of.Lead],
+        { LeadFinishes: true } => new Wording(of.Language).Enumerate([.. of.Signatures.Select(it => names[it.Centre])]),
+        _ => "",
+    };
 
-    private static bool IsLeadNamed(JointResponse of) => !of.NamesSignersOnly || of.Named.Any(it => it.Centre == of.Lead);
+    private static bool IsLeadNamed(JointResponse of) =>
+        of is { NamesSignersOnly: false, LeadFinishes: false } || of.Signatures.Any(it => it.Centre == of.Lead);
 
     private static ExportFormat Word(ResponseFormat format) => format switch
     {

@@ -41,6 +41,27 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     /// <summary>The findings in the text of a centre's verdict, with their excerpts.</summary>
     public ImmutableArray<Finding> Of(ConsultationId id, OrganisationId centre, string words) => Run(words, $"{id}/words/{centre}");
 
+    /// <summary>The findings in a section that is not saved yet.</summary>
+    public Task<ImmutableArray<Finding>> Preview(ConsultationId id, Section section, string text) =>
+        Task.Run(() => Of(id, section.Number, section.Title, text));
+
+    /// <summary>The findings in a statement that is not saved yet.</summary>
+    public Task<ImmutableArray<Finding>> Preview(ConsultationId id, OrganisationId centre, string words) =>
+        Task.Run(() => Of(id, centre, words));
+
+    /// <summary>The position of a finding in its title or text. A statement has no title.</summary>
+    public static FoundPart PartOf(Finding finding, string? title)
+    {
+        if (title is not null && finding.From < title.Length)
+        {
+            return new(
+                IsTitle: true, finding.From, Math.Min(finding.To, title.Length), finding.Excerpt, finding.Reason);
+        }
+
+        var before = title is null ? 0 : title.Length + 2;
+        return new(IsTitle: false, finding.From - before, finding.To - before, finding.Excerpt, finding.Reason);
+    }
+
     public static FindingId IdOf(Finding finding) => new($"fnd-{finding.Id}");
 
     /// <summary>Derives a separate key for each place, so that the same number in another place has another id.</summary>

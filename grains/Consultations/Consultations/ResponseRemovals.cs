@@ -57,9 +57,11 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         state.Response.LeaveAgain(party).Then(events =>
             party == state.Owner && !events.IsEmpty ? new ConsultationTaken(state.With(events).Response.Lead) : Decision.AlreadySo);
 
+    /// <summary>A new reservation takes back the signature that was given without it.</summary>
     private static IEnumerable<string> Signatures(JointResponse response) =>
         from verdict in response.Verdicts
         where verdict.IsSignature
         from section in verdict.Read.Select(it => it.Number).Except(verdict.Except)
-        select $"{verdict.Centre},{section}";
+        let reservation = verdict.IsReservation ? $",{verdict.TextHash}" : ""
+        select $"{verdict.Centre},{section}{reservation}";
 }

@@ -32,6 +32,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     public async Task<ResponseView> View(ConsultationId id, Versioned<Consultation> of, Caller by, CancellationToken cancellation)
     {
         var it = of.State.Response;
+        var isOpen = of.State.NotOpenTo(by, clock.GetUtcNow()) is null;
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
         foreach (var centre in it.Centres)
         {
@@ -67,6 +68,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Characters = of.State.IsOpEd ? await Characters(it, cancellation) : null,
             CanEndSigning = it.ShowsVerdicts && it.CanEndSigning,
             IsSignOffOver = it.SignOff != SignOffOutcome.None,
+            LeadFinishes = it.LeadFinishes,
+            IsAsking = it.IsAsking,
+            IsStoppedByClock = it.IsStoppedByClock,
+            IfFinished = it.CanBeFinished && it.ShowsVerdicts ? Preview(it) : null,
+            TakesComments = isOpen && it.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
+            TakesVerdicts = isOpen && it.TakesVerdicts,
         };
     }
 
@@ -89,7 +96,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Reference: facts.Reference is { } reference ? words[reference] : null,
             PublishedUrl: facts.PublishedUrl,
             Sections: [.. of.Response.Parts.Select(section => section.Summary)],
-            Signatories: [.. of.Response.Named.Select(one => new Signatory(one.Centre, names[one.Centre], one.Verdict, one.At, one.Except))],
+            Signatories: [.. of.Response.Named.Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome: [.. it.Outcome.Select(point => new OutcomePoint(words[point.Asked], point.Outcome, point.Note is { } note ? words[note] : null))],
             IsFull: isFull)
@@ -100,7 +107,19 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? it.At,
         };
+
+        Signatory SignatoryOf(CentreVerdict given) =>
+            new(given.Centre, names[given.Centre], given.Verdict, given.At, given.Except)
+            {
+                IsForEarlierDraft = !of.Response.LapsedOn(given).IsEmpty,
+            };
     }
+
+    private static FinishPreview Preview(JointResponse response) => new(
+        Signers: [.. response.Named.Where(it => it.IsSignature).Select(it => it.Centre)],
+        LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
+        response.HasQuorum,
+        response.PreviewDigest);
 
     private async Task<int> Characters(JointResponse response, CancellationToken cancellation)
     {

@@ -63,8 +63,12 @@ internal sealed record CentreVerdict(
     [JsonIgnore]
     public bool IsSignature => Verdict is Verdict.Sign or Verdict.SignExcept;
 
-    /// <summary>The signed sections that have changed since; empty for verdicts that are no signature.</summary>
-    public ImmutableArray<int> LapsedOn(ImmutableArray<Section> sections) => !IsSignature ? [] :
+    /// <summary>True for a signature on the whole text, with a reservation in words.</summary>
+    [JsonIgnore]
+    public bool IsReservation => Verdict == Verdict.SignExcept && Except.IsEmpty;
+
+    /// <summary>The sections that it covers, and that have changed since.</summary>
+    public ImmutableArray<int> LapsedOn(ImmutableArray<Section> sections) =>
         [.. sections.Where(it => !Except.Contains(it.Number) && Read.FirstOrDefault(read => read.Number == it.Number)?.Hash != it.Hash)
             .Select(it => it.Number)];
 

@@ -15,7 +15,10 @@ internal static class SubmissionAnnouncement
     public static UpdateText Of(Consultation of, Submission submission)
     {
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Of(it.Name));
-        var signed = new Wording(of.Response.Language).Enumerate([.. of.Response.Named.Where(it => it.IsSignature).Select(it => names[it.Centre])]);
+        var signatures = of.Response.Named.Where(it => it.IsSignature).ToArray();
+        Wording wording = new(of.Response.Language);
+        var signed = wording.Enumerate(
+            [.. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre])]);
         var (issuer, title) = (MarkdownEscapes.Of(of.Profile.Issuer), MarkdownEscapes.Of(of.Profile.Title));
         Phrases say = new(of.Response.Language);
         var (label, sentence) = of.Profile.Kind switch
@@ -32,6 +35,12 @@ internal static class SubmissionAnnouncement
                     $"{signed} står bak et notat til den muntlige høringen *{title}* hos {issuer}.",
                     $"{signed} står bak eit notat til den munnlege høyringa *{title}* hos {issuer}.",
                     $"{signed} agreed on notes for the oral hearing *{title}* at {issuer}."]),
+            _ when signatures.Length == 1 => (
+                say["Høringssvar", "Høyringssvar", "Consultation response"],
+                say[
+                    $"{signed} har svart på høringen *{title}* fra {issuer}.",
+                    $"{signed} har svara på høyringa *{title}* frå {issuer}.",
+                    $"{signed} answered *{title}*, to {issuer}."]),
             _ => (
                 say["Felles høringssvar", "Felles høyringssvar", "Joint consultation response"],
                 say[

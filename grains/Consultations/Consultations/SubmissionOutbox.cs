@@ -83,8 +83,9 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
             // A centre owns it, because a member can own news only where a network allows that.
             Owner = centres.IsEmpty || centres.Contains(lead) ? lead : centres[0],
 
-            // An op-ed names only its signers. A lead that is none of them decides whether to publish the draft.
-            State = text.IsOpEd && centres.IsEmpty ? UpdateState.Draft : UpdateState.Published,
+            // These texts name only their signers. A lead that is none of them decides whether to publish the draft.
+            State = (text.IsOpEd || text.Response.LeadFinishes) && centres.IsEmpty
+                ? UpdateState.Draft : UpdateState.Published,
             FirstPublished = text.Response.Submission!.At,
             Parties = [.. centres, .. signers.Intersect(members)],
             Members = [.. members],

@@ -45,9 +45,17 @@ internal static class JointTextSteps
             $"Be sentera signere {text}: ",
             $"Ask the centres to sign {text}: "],
         WaitingTypes.Signature => say[
-            $"Les og signer {text}: ",
-            $"Les og signer {text}: ",
-            $"Read and sign {text}: "],
+            $"Les {text} og svar: ",
+            $"Les {text} og svar: ",
+            $"Read {text} and answer: "],
+        JointTextTaskTypes.Reading => say[
+            $"Les utkastet til {text}: ",
+            $"Les utkastet til {text}: ",
+            $"Read the draft of {text}: "],
+        JointTextTaskTypes.Finishing => say[
+            $"Se svarene, og gjør {text} ferdig eller gi opp: ",
+            $"Sjå svara, og gjer {text} ferdig eller gi opp: ",
+            $"See the answers, and finish {text} or give up: "],
         WaitingTypes.Findings => say[
             $"Se etter personopplysninger i {text}: ",
             $"Sjå etter personopplysningar i {text}: ",

@@ -34,6 +34,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
     private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
 
+    /// <summary>How long a lead is asked to send a finished text whose deadline has passed.</summary>
+    private static readonly TimeSpan timeToSendLate = TimeSpan.FromDays(7);
+
     private const int MostSources = 200;
 
     private static readonly ImmutableArray<ActivityState> toCome = [
@@ -68,7 +71,10 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var underWay = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
-            WHERE p.centre = {centre.Value} AND p.state = 'open' AND c.response IN ('drafting', 'frozen', 'signing', 'ready', 'submitted') ORDER BY p.deadline, p.consultation LIMIT {(long)AtOnce}
+            WHERE p.centre = {centre.Value} AND p.state <> 'discovered'
+              AND (c.response IN ('drafting', 'frozen', 'signing', 'ready')
+                OR (c.response = 'submitted' AND (p.state = 'open' OR c.changed > {clock.GetUtcNow() - timeToSendLate})))
+            ORDER BY p.deadline, p.consultation LIMIT {(long)AtOnce}
             """,
             row => (Id: new ConsultationId(row.Text("id")), Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile"))),
             cancellation);

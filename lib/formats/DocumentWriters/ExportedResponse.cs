@@ -47,7 +47,15 @@ internal sealed record ResponseSection(int Number, string Title, string Text);
 /// An organisation's verdict on the joint text, with the numbers of the sections that it does not sign. Its statement is Markdown, and appears unedited under
 /// its name.
 /// </summary>
-internal sealed record OrganisationVerdict(string Organisation, ResponseVerdict Verdict, DateTimeOffset At, ImmutableArray<int> Except, string Words);
+internal sealed record OrganisationVerdict(
+    string Organisation, ResponseVerdict Verdict, DateTimeOffset At, ImmutableArray<int> Except, string Words)
+{
+    /// <summary>True for a signature on the whole text, whose statement is a reservation.</summary>
+    public bool IsReservation { get; init; }
+
+    /// <summary>True for a no that was not repeated after a correction.</summary>
+    public bool IsForEarlierDraft { get; init; }
+}
 
 internal enum ResponseVerdict
 {

@@ -25,7 +25,8 @@ internal static class OpEdDocumentModel
             (wording.Email, text.Sender.Email),
             (wording.Characters, isPrinted ? "" : Characters(text.Sections).ToString(CultureInfo.InvariantCulture)),
         ];
-        var document = DocumentModel.Of(wording, text.Title, text.Lead, text.Day.At, facts, [.. text.Sections.SelectMany(Section)]);
+        var blocks = text.Sections.SelectMany(Section).Concat(new Positions(wording).Reservations(text.Verdicts));
+        var document = DocumentModel.Of(wording, text.Title, text.Lead, text.Day.At, facts, [.. blocks]);
         return document with { Contents = [] };
     }
 
@@ -37,6 +38,11 @@ internal static class OpEdDocumentModel
 
     private static string Author(OrganisationVerdict signature, ImmutableArray<ResponseSection> sections, Wording wording)
     {
+        if (signature.IsReservation)
+        {
+            return wording.Reserving(signature.Organisation);
+        }
+
         string[] excepted = [.. signature.Except.Order().Select(it => it == 1 ? wording.Opening : wording.Quoted(sections[it - 1].Title))];
         return excepted is [] ? signature.Organisation : wording.Excepting(signature.Organisation, wording.Enumerate(excepted));
     }

@@ -11,10 +11,16 @@ internal sealed class Positions(Wording wording)
     public IEnumerable<Block> Of(ImmutableArray<OrganisationVerdict> verdicts) =>
     [
         .. Signatories([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)]),
-        .. InOwnWords("exceptions", wording.Exceptions, wording.ExceptionsOf, [.. verdicts.Where(it => it.Verdict is ResponseVerdict.SignExcept)]),
+        .. Reservations(verdicts),
+        .. InOwnWords(
+            "exceptions", wording.Exceptions, wording.ExceptionsOf,
+            [.. verdicts.Where(it => it is { Verdict: ResponseVerdict.SignExcept, IsReservation: false })]),
         .. InOwnWords("dissent", wording.Dissent, wording.DissentOf, [.. verdicts.Where(it => it.Verdict is ResponseVerdict.Dissent)]),
         .. Others([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Abstain or ResponseVerdict.NoComment)]),
     ];
+
+    public IEnumerable<Block> Reservations(ImmutableArray<OrganisationVerdict> verdicts) => InOwnWords(
+        "reservations", wording.Reservations, wording.ReservationOf, [.. verdicts.Where(it => it.IsReservation)]);
 
     private IEnumerable<Block> Signatories(ImmutableArray<OrganisationVerdict> verdicts) =>
         [Title("signatories", wording.Signatories), verdicts.IsEmpty ? new Paragraph([new Words(wording.NobodySigned)]) : Table(wording.Signatories, verdicts)];
@@ -63,6 +69,9 @@ internal sealed class Positions(Wording wording)
 
     private string Position(OrganisationVerdict verdict) => verdict.Verdict switch
     {
+        _ when verdict.IsForEarlierDraft =>
+            $"{Position(verdict with { IsForEarlierDraft = false })} ({wording.OfEarlierDraft})",
+        _ when verdict.IsReservation => wording.SignsWithReservation,
         ResponseVerdict.Sign => wording.Signs,
         ResponseVerdict.SignExcept => wording.SignsExcept(Sections(verdict.Except)),
         ResponseVerdict.Dissent => wording.Dissents,

@@ -31,6 +31,11 @@ internal sealed partial class Wording(string language)
     public string Signatories => _say["Hvem som står bak", "Kven som står bak", "Who stands behind this"];
     public string NobodySigned => _say["Ingen organisasjon har signert.", "No organisation has signed."];
     public string Exceptions => _say["Unntak", "Exceptions"];
+    public string Reservations => _say["Forbehold", "Atterhald", "Reservations"];
+    public string SignsWithReservation =>
+        _say["Signerer med forbehold", "Signerer med atterhald", "Signs with a reservation"];
+    public string OfEarlierDraft =>
+        _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "concerns an earlier draft"];
     public string Dissent => _say["Dissens", "Dissent"];
     public string Others => _say["Uten standpunkt", "Utan standpunkt", "Without a position"];
     public string Organisation => _say["Organisasjon", "Organisation"];
@@ -84,6 +89,12 @@ internal sealed partial class Wording(string language)
     public string SeveralSections(string numbers) => _say[$"delene {numbers}", $"delane {numbers}", $"sections {numbers}"];
 
     public string ExceptionsOf(string name) => _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions of {name}"];
+
+    public string ReservationOf(string name) =>
+        _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservation of {name}"];
+
+    public string Reserving(string name) =>
+        _say[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
 
     public string DissentOf(string name) => _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent of {name}"];
 

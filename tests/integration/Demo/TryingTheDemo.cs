@@ -141,10 +141,9 @@ public sealed class TryingTheDemo : IAsyncLifetime
         {
             await newcomer.Follow(centre);
             await newcomer.Follow("Signer et høringssvar.");
-            await newcomer.Press("Gi svar");
+            await newcomer.Press("Gi svar", ("svar", "Sign"));
         }
 
-        await newcomer.Press("Avslutt signeringen");
         await newcomer.Press("Lag det ferdige svaret");
         await newcomer.Press("Vi har sendt svaret");
         await Tests.Waiting.Until(

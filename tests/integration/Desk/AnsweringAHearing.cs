@@ -2,7 +2,7 @@ using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>Centres carry a response from the hearing to the submitted file, with forms alone.</summary>
+/// <summary>Centres carry a response with a plan, as programs and earlier releases begin it, to its file.</summary>
 [Collection("desk")]
 public class AnsweringAHearing(RunningGateway gateway)
 {
@@ -12,9 +12,9 @@ public class AnsweringAHearing(RunningGateway gateway)
         var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
-        await lead.Press("Begynn å skrive", ("med", new[] { other }.Concat(partners).ToArray()), ("minst", "alle"));
-        Assert.Contains("Teksten skrives", lead.Text, StringComparison.Ordinal);
         var path = lead.Address.Split('?')[0][$"/desk/{centre}".Length..];
+        await PlannedText.Begin(gateway, lead, [other, .. partners]);
+        Assert.Contains("Teksten skrives", lead.Text, StringComparison.Ordinal);
         var colleague = await Visitor.For(gateway, other, "leader");
         await colleague.Open($"/desk/{other}{path}");
         return (lead, colleague, path);
@@ -37,7 +37,7 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         await other.Press("Foreslå endring", ("tekst-del", "Vi vil ha **ingen** tvang."));
 
-        Assert.Contains("Sentrene signerer nå, så teksten kan ikke endres.", other.Text, StringComparison.Ordinal);
+        Assert.Contains("Teksten tar ikke imot forslag og kommentarer nå.", other.Text, StringComparison.Ordinal);
         Assert.Equal("Vi vil ha **ingen** tvang.", other.Page.QuerySelector("textarea[readonly]")!.TextContent.Trim());
     }
 
@@ -53,7 +53,6 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Lås teksten");
         Assert.DoesNotContain("Noen venter på svar", lead.Text, StringComparison.Ordinal);
 
-        await other.Follow("Hva mener dere?");
         await other.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
 
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
@@ -71,7 +70,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         await other.Follow("Hva mener dere?");
         await other.Press("Foreslå endring", ("tekst-del", "Vi vil ha **ingen** tvang. Ring 912 34 567."));
         Assert.Contains("Forslaget er sendt", other.Text, StringComparison.Ordinal);
-        await lead.Open(lead.Address.Split('?')[0]);
+        await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         Assert.Equal("mindre", lead.Page.QuerySelector(".runs del")!.TextContent.Trim());
         Assert.Equal("ingen", lead.Page.QuerySelector(".runs ins")!.TextContent.Trim());
         await lead.Press("Godta");
@@ -82,11 +81,11 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Lås teksten");
         await lead.Press("Be sentrene signere");
         await other.Open($"/desk/{OrganisationOf(other)}");
-        Assert.Contains("Signer høringssvaret", other.Text, StringComparison.Ordinal);
+        Assert.Contains("Les høringssvaret og svar", other.Text, StringComparison.Ordinal);
         foreach (var leader in new[] { lead, other })
         {
             await leader.Open($"/desk/{OrganisationOf(leader)}{path}/signer");
-            await leader.Press("Gi svar");
+            await leader.Press("Gi svar", ("svar", "Sign"));
         }
 
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
@@ -126,28 +125,28 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
         Assert.DoesNotContain("Skriv deres del", await Waiting(partner), StringComparison.Ordinal);
 
-        await partner.Open($"/desk/{organisation}{path}/del/1");
+        await partner.Open($"/desk/{organisation}{path}");
         await partner.Press("Send kommentar", ("kommentar", "Hva med kommunene?"));
         Assert.Contains("Svar på forslag og kommentarer", await Waiting(lead), StringComparison.Ordinal);
         Assert.DoesNotContain("Svar på forslag", await Waiting(other), StringComparison.Ordinal);
-        await lead.Open($"/desk/{OrganisationOf(lead)}{path}/del/1");
+        await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Svar", ("kommentar", "Skriv gjerne om dem."));
         Assert.DoesNotContain("Svar på forslag", await Waiting(lead), StringComparison.Ordinal);
         Assert.Contains("Svar på forslag", await Waiting(partner), StringComparison.Ordinal);
-        await partner.Open($"/desk/{organisation}{path}/del/1");
+        await partner.Open($"/desk/{organisation}{path}");
         await partner.Press("Ferdig snakket");
         Assert.DoesNotContain("Svar på forslag", await Waiting(partner), StringComparison.Ordinal);
 
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Lås teksten");
-        Assert.Contains("Be de andre signere", await Waiting(lead), StringComparison.Ordinal);
+        Assert.Contains("Be de andre om svar", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Be sentrene signere");
         foreach (var leader in new[] { lead, other, partner })
         {
-            Assert.Contains("Signer høringssvaret", await Waiting(leader), StringComparison.Ordinal);
+            Assert.Contains("Les høringssvaret og svar", await Waiting(leader), StringComparison.Ordinal);
             await leader.Open($"/desk/{OrganisationOf(leader)}{path}/signer");
-            await leader.Press("Gi svar");
+            await leader.Press("Gi svar", ("svar", "Sign"));
         }
 
         Assert.Contains("Lag det ferdige svaret", await Waiting(lead), StringComparison.Ordinal);
@@ -290,7 +289,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         foreach (var leader in new[] { lead, other })
         {
             await leader.Open($"/desk/{OrganisationOf(leader)}{path}/signer");
-            await leader.Press("Gi svar");
+            await leader.Press("Gi svar", ("svar", "Sign"));
         }
 
         await lead.Open(there);
@@ -315,7 +314,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Be sentrene signere");
         await other.Open($"/desk/{OrganisationOf(other)}{path}/signer");
         await other.Press("Gi svar", ("svar", "Dissent"));
-        Assert.Contains("Skriv med egne ord", other.Text, StringComparison.Ordinal);
+        Assert.Contains($"{OrganisationOf(other)}: Avstår", other.Text, StringComparison.Ordinal);
 
         await other.Press("Gi svar", ("svar", "Dissent"), ("ord", "Vi mener nei."));
 

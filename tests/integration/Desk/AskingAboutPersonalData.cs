@@ -126,7 +126,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
-        await lead.Press("Begynn å skrive");
+        await PlannedText.Begin(gateway, lead);
         var path = lead.Address.Split('?')[0];
         await lead.Follow("Hva mener dere?");
         await lead.Press("Lagre", ("tekst-del", Diagnosis));
@@ -154,7 +154,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
-        await lead.Press("Begynn å skrive");
+        await PlannedText.Begin(gateway, lead);
         var path = lead.Address.Split('?')[0];
         await lead.Follow("Hva mener dere?");
         await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));

@@ -21,11 +21,11 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         (await network.Coordinator.Post($"{path}/response/reopen", new { reason = "Retting" })).IsStatus(200);
         (await network.Coordinator.Patch(path, new { title = "Gå av" }, SmallNetwork.AnyVersion)).IsStatus(200);
         await BeginSigning(network, path);
-        await leader.Press("Gi svar");
+        await leader.Press("Gi svar", ("svar", "Sign"));
 
         Assert.Contains("Overskriften eller avisen er endret", leader.Text, StringComparison.Ordinal);
         Assert.Equal("signing", (await network.Coordinator.Get($"{path}/response")).Text("state"));
-        await leader.Press("Gi svar");
+        await leader.Press("Gi svar", ("svar", "Sign"));
         Assert.Equal("ready", (await network.Coordinator.Get($"{path}/response")).Text("state"));
     }
 
@@ -71,7 +71,7 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         (await network.Coordinator.Post($"{path}/response", ExampleItems.Response(network.Centre))).IsStatus(201);
         await BeginSigning(network, path);
         await leader.Open($"/desk/{network.Centre}/svar/{id}/signer");
-        await leader.Press("Gi svar");
+        await leader.Press("Gi svar", ("svar", "Sign"));
         return id;
     }
 

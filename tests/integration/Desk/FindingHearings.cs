@@ -65,7 +65,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.DoesNotContain("tvang i barnevernet", person.Text, StringComparison.Ordinal);
         await person.Follow("Statsbudsjettet 2099");
         Assert.Matches("be om å delta: .*17. februar 2099.*skriftlig notat: .*28. februar 2099", person.Text);
-        await person.Press("Begynn å skrive");
+        await person.Press("Skriv sammen først");
         Assert.Matches($"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si", person.Text);
         await person.Open($"/desk/{centre}");
         await person.Follow("Høring – ettervern etter rusbehandling");
@@ -93,7 +93,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.Contains("Vil dere svare på denne høringen?", colleague.Text, StringComparison.Ordinal);
         await colleague.Follow("Høring – ettervern etter rusbehandling");
         Assert.Contains($"{centre} svarer ikke på denne", colleague.Text, StringComparison.Ordinal);
-        await colleague.Press("Begynn å skrive");
+        await colleague.Press("Skriv sammen først");
         Assert.Contains("Teksten skrives", colleague.Text, StringComparison.Ordinal);
 
         // Programs look for it before they register one.

@@ -32,23 +32,23 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/svar/ny");
         await kari.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-01-19"));
-        await kari.Press(kari.Page.QuerySelector(".send button")!.TextContent, ("med", null));
+        await kari.Press("Skriv sammen først", ("med", null));
         var response = kari.Address;
 
         foreach (var button in new[] { null, "ukjent", "lagre" })
         {
-            await kari.Press("Lås teksten", ("knapp", button), ("grunn", "Fordi"));
+            await kari.Press("Be om svar", ("knapp", button), ("grunn", "Fordi"));
             Assert.Equal(422, kari.Status);
             await kari.Open(response);
         }
 
         Assert.Equal("Begynn å skrive", kari.Page.QuerySelectorAll("main :is(button, .button):not(.quiet):not([hidden])").Single().TextContent);
-        Assert.DoesNotContain("Hvem har signert", kari.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Hvem har svart", kari.Text, StringComparison.Ordinal);
 
-        await kari.Follow("Begynn å skrive");
         await kari.Press("Send kommentar", ("kommentar", "Spør Navngitt."));
         await kari.Press("Slett for godt");
         Assert.DoesNotContain("Navngitt", kari.Text, StringComparison.Ordinal);
+        await kari.Follow("Begynn å skrive");
         await kari.Press("Lagre", ("tekst-del", "Navngitt mener."));
         await kari.Press("Lagre", ("tekst-del", "Vi mener."));
         await kari.Press("Slett for godt");

@@ -16,7 +16,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"));
-        await lead.Press("Begynn å skrive", ("med", null));
+        await lead.Press("Skriv sammen først", ("med", null));
         var page = lead.Address.Split('?')[0];
         var api = $"/v1/consultations/{page.Split('/')[^1]}";
 
@@ -30,12 +30,12 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         (await program.Post($"{api}/response/freeze", null)).IsStatus(200);
         (await program.Post($"{api}/response/signing?requireReview=true", null)).IsProblem(409, "response.findings_open");
         await lead.Open(page);
-        await lead.Press("Be sentrene signere");
+        await lead.Press("Be om svar");
         await lead.Press("Dette kan stå, gå videre");
         Assert.Equal("frozen", (await program.Get($"{api}/response")).Text("state"));
         await lead.Press("Dette kan stå, gå videre");
         await lead.Open($"{page}/signer");
-        await lead.Press("Gi svar");
+        await lead.Press("Gi svar", ("svar", "Sign"));
 
         var submission = new { format = "html", channel = "E-post", publishedUrl = "https://example.org/svar", unsent = true };
         (await program.Post($"{api}/response/submit", submission)).IsStatus(201);

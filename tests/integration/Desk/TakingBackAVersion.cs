@@ -15,7 +15,7 @@ public class TakingBackAVersion(RunningGateway gateway)
         using var colleague = await Visitor.For(gateway, other, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
-        await lead.Press("Begynn å skrive", ("med", new[] { other }), ("minst", "alle"));
+        await lead.Press("Skriv sammen først", ("med", new[] { other }), ("minst", "alle"));
         var section = $"{lead.Address.Split('?')[0][$"/desk/{centre}".Length..]}/del/1";
         await lead.Open($"/desk/{centre}{section}");
         await colleague.Open($"/desk/{other}{section}");

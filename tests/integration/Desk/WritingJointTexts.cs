@@ -204,7 +204,7 @@ public class WritingJointTexts(RunningGateway gateway)
             (await editor.Post($"{first}/reject", new { reason = "Endret siden" })).IsStatus(200);
         }
 
-        await author.Open($"/desk/{other}/svar/{id}/del/1");
+        await author.Open($"/desk/{other}/svar/{id}");
         await author.Press("Foreslå på nytt");
 
         (await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 })).IsProblem(409, "amendment.nothing_to_renew");

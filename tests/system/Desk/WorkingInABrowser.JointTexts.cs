@@ -22,7 +22,7 @@ public partial class WorkingInABrowser
         await late.Sees("Dere er tatt med");
         await late.Open($"/svar/{opEd}");
         await late.Sees("62 tegn med mellomrom");
-        await SignTogether(all, opEd, "Signer kronikken");
+        await SignTogether(all, opEd, "Les kronikken og svar");
         Assert.Equal(404, (await site.Public.Get($"/v1/consultations/{opEd}")).Status);
         await Press(lead.Page, "Kronikken står på trykk");
         await lead.Sees("Kronikken er trykt og offentlig");
@@ -38,7 +38,7 @@ public partial class WorkingInABrowser
         await Press(lead.Page, "Lagre hvem som har ordet");
         await second.Paste(oral, 1, "<ol type=I><li>Sentrene virker.<li>De mangler penger.</ol>", "II. De mangler");
         await late.Paste(oral, 2, "<ol><li data-leveltext='%1)'>Tilskudd i tre år.<li data-leveltext='%1)'>Svar før jul.</ol>", "2) Svar");
-        await SignTogether(all, oral, "Signer notatet til høringen");
+        await SignTogether(all, oral, "Les notatet til høringen og svar");
         await Press(lead.Page, "Lag det ferdige notatet");
         await lead.Follow("Vis notatet");
         await lead.Sees("10. mars 2099 kl. 10.30");
@@ -49,13 +49,13 @@ public partial class WorkingInABrowser
     {
         var lead = parties[0];
         await lead.Open($"/svar/{text}");
-        await Press(lead.Page, "Lås teksten");
-        await Press(lead.Page, "Be sentrene signere");
+        await Press(lead.Page, "Be om svar");
         foreach (var party in parties.Reverse())
         {
             await party.Open("");
             await party.Sees(task);
-            await party.Open($"/svar/{text}/signer");
+            await party.Open($"/svar/{text}");
+            await party.Page.CheckAsync("[name=svar][value=Sign]");
             await Press(party.Page, "Gi svar");
         }
 
@@ -100,7 +100,7 @@ public partial class WorkingInABrowser
 
             await Page.Pick("med", "napha");
             await Page.CheckAsync("[name=nettverk][value=knutepunkt]");
-            await Press(Page, "Begynn å skrive");
+            await Press(Page, "Skriv sammen først");
             return new Uri(Page.Url).Segments[^1];
         }
 
@@ -121,7 +121,8 @@ public partial class WorkingInABrowser
             await Page.Keyboard.PressAsync("Control+V");
             await Assertions.Expect(editor).ToContainTextAsync(expected);
             await Press(Page, "Lagre");
-            await Assertions.Expect(Page.Locator(".preview")).ToContainTextAsync(expected);
+            await Open($"/svar/{text}");
+            await Assertions.Expect(Page.Locator(".preview").Last).ToContainTextAsync(expected);
         }
 
         public ValueTask DisposeAsync() => Page.Context.DisposeAsync();

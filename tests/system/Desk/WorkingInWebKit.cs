@@ -43,27 +43,30 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     }
 
     [WebKitFact]
-    public async Task signs_a_joint_response()
+    public async Task asks_answers_corrects_and_finishes_a_joint_response()
     {
         var centre = await gateway.Centre();
-        var other = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
         await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Staten"), ("frist", "2099-03-01"), ("sporsmal", "Hva?"));
-        await lead.Press("Begynn å skrive", ("med", other), ("minst", "alle"));
-        var response = lead.Address.Split('?')[0];
-        await lead.Follow("Hva?");
-        await lead.Press("Lagre", ("tekst-del", "Vi vil ha mindre tvang."));
-        await lead.Open(response);
-        await lead.Press("Lås teksten");
-        await lead.Press("Be sentrene signere");
         await using WebKit browser = new();
-        await SignIn(browser, other);
+        await SignIn(browser, centre);
 
-        await browser.Click("//h2[contains(., 'Signer')]/a");
+        await browser.Click("//h2/a[. = 'Ny lov']");
+        await browser.Type(Editor, "Vi vil ha mindre tvang.");
+        await browser.Press("Be om svar");
+        await browser.Click("//*[@value='SignExcept']");
+        await browser.Type("//*[@name='ord']", "Ikke om natten.");
         await browser.Press("Gi svar");
+        await browser.Find("//main[contains(., '1 av 1 har signert')]");
+        await browser.Click("//a[. = 'Rett teksten']");
+        await browser.Type(Editor, " Takk. ");
+        await browser.Click("//*[@class='send']/button");
+        await browser.Find("//ins[contains(., 'Takk')]");
+        await browser.Press("Gi svar");
+        await browser.Press("Lag det ferdige svaret");
 
-        await browser.Find("//main[contains(., '1 av 2 har signert')]");
+        await browser.Find("//main[contains(., 'ferdig og offentlig')][contains(., 'Ikke om natten.')]");
     }
 
     [WebKitFact]

@@ -20,6 +20,31 @@ internal sealed partial class GoldenStory
         await leader.Press("Det er greit");
         await leader.Press("Vi trekker oss");
         await ChangedHeadline();
+        await ResumedSignOff();
+
+        await leader.Open("/desk/kbt/svar/ny");
+        await leader.Press("Lagre", ("tittel", "Ettervern"), ("fra", "Departementet"), ("frist", "2099-03-01"));
+        await leader.Press("Be om svar", ("tekst-del", "Vi ber om mer tid."), ("med", "varres"));
+        await leader.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Helst et helt år."));
+    }
+
+    private async Task ResumedSignOff()
+    {
+        var deadline = TestClock.Now.AddDays(60);
+        var there =
+            await Send("/v1/consultations", new { owner = "kbt", title = "Bolig", issuer = "Staten", deadline });
+        var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
+        await Send(HttpMethod.Post, $"{there}/open");
+        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum });
+        await Send(HttpMethod.Patch, there, StoppingBefore(days: 900));
+        await Until($"{there}/response", it => it.GetProperty("state").GetString() == "abandoned");
+        await Send(HttpMethod.Patch, there, StoppingBefore(days: 0));
+
+        static object StoppingBefore(int days) => new
+        {
+            plan =
+                new { draftFreezeDays = days, commentStopDays = days, signOffStopDays = days, reminderDays = new[] { 1 } },
+        };
     }
 
     private async Task ChangedHeadline()

@@ -25,9 +25,9 @@ internal static class DemoWords
             "Ask another example centre, switch to it and say yes."];
         public string TryResponse => words["Signer et høringssvar.", "Signer eit høyringssvar.", "Sign a joint response."];
         public string TryResponseSteps => words[
-            $"Bytt senter og signer der også. Avslutt signeringen under {words.JointTexts} hos Mjøsa.",
-            $"Byt senter og signer der òg. Avslutt signeringa under {words.JointTexts} hos Mjøsa.",
-            "Switch centre and sign there too. Then open the response at Mjøsa, and end the signing."];
+            $"Bytt senter og signer der også. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
+            $"Byt senter og signer der òg. Lag det ferdige svaret under {words.JointTexts} hos Mjøsa.",
+            "Switch centre and sign there too. Then open the response at Mjøsa, and finish it."];
         public string TryActivity => words["Arranger noe sammen.", "Arranger noko saman.", "Organise something together."];
         public string TryActivitySteps => words[
             "Inviter et senter, bytt dit og bli med.",

@@ -22,6 +22,9 @@ public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own,
 {
     /// <summary>The query that passes on the network from whose page somebody came.</summary>
     public string NetworkQuery { get; init; } = "";
+
+    /// <summary>The words that the listed texts contain; null for the whole list.</summary>
+    public string? Sought { get; init; }
 }
 
 /// <summary>The model of a consultation's edit form.</summary>
@@ -39,6 +42,8 @@ public sealed record ConsultationFormModel(
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
 internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
+    private const int SearchedAtOnce = 8;
+
     public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Words.JointTexts)
     {
         Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
@@ -72,6 +77,11 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
         var own = await All(it, null, it.Organisation, cancellation);
+        if (it.Query["sok"].ToString().Trim() is { Length: > 0 } words)
+        {
+            return await Search(it, own, words, cancellation);
+        }
+
         var open = await All(it, ConsultationState.Open, null, cancellation);
         var found = await All(it, ConsultationState.Discovered, null, cancellation);
 
@@ -83,6 +93,22 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
                 .. active.Where(hearing => hearing.State == ConsultationState.Closed)],
             [.. open.Concat(found).Where(hearing => own.All(other => other.Id != hearing.Id)).OrderBy(hearing => hearing.Deadline)]);
         return await renderer.Desk<ConsultationsPage>(it.At, all with { NetworkQuery = NetworkChoice.QueryOf(it) });
+    }
+
+    /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>
+    private async Task<DeskResponse> Search(
+        DeskRequest request, ImmutableArray<ConsultationView> own, string words, CancellationToken cancellation)
+    {
+        List<ConsultationView> found = [];
+        foreach (var some in own.Chunk(SearchedAtOnce))
+        {
+            var matches = await Task.WhenAll(
+                some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation)));
+            found.AddRange(some.Where((_, index) => matches[index]));
+        }
+
+        ConsultationListModel list = new([.. found], Others: []) { Sought = words };
+        return await renderer.Desk<ConsultationsPage>(request.At, list);
     }
 
     private async Task<ConsultationFormModel?> Load(DeskRequest request, CancellationToken cancellation)

@@ -28,17 +28,17 @@ internal static class JointTextHelp
                     "Når to endrar den same setninga",
                     "When two change the same sentence"],
                 words[
-                    $"Åpne delen, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
-                    $"Opne delen, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
-                    $"Open the section, look at your suggestion in the new text, and press **{words.RenewSuggestion}**."]),
+                    $"Åpne teksten, se hvordan forslaget deres blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
+                    $"Opne teksten, sjå korleis forslaget dykkar blir i den nye teksten, og trykk på **{words.RenewSuggestion}**.",
+                    $"Open the text, look at your suggestion in the new text, and press **{words.RenewSuggestion}**."]),
             new(words[
                     "Skrive en kronikk sammen",
                     "Skrive ein kronikk saman",
                     "Write an op-ed together"],
                 words[
-                    $"Velg **{opEd.NewHearing}**. Skriv og signer som i et høringssvar. Hver ny del gir en mellomtittel.",
-                    $"Vel **{opEd.NewHearing}**. Skriv og signer som i eit høyringssvar. Kvar ny del gir ein mellomtittel.",
-                    $"Choose **{opEd.NewHearing}**. Write and sign as for a response. Each new section gives a subheading."],
+                    $"Velg **{opEd.NewHearing}**. Spør og svar som i et høringssvar. Datoen er bare et mål.",
+                    $"Vel **{opEd.NewHearing}**. Spør og svar som i eit høyringssvar. Datoen er berre eit mål.",
+                    $"Choose **{opEd.NewHearing}**. Ask and answer as for a response. The date is only an aim."],
                 words[
                     $"Send Word-fila til avisen selv. Kronikken blir offentlig her når dere velger **{opEd.Submit}**.",
                     $"Send Word-fila til avisa sjølve. Kronikken blir offentleg her når de vel **{opEd.Submit}**.",

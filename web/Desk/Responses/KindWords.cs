@@ -211,8 +211,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
         _ => [words.FirstSection],
     };
 
-    public string StateOf(ResponseState state) => (kind, state) switch
+    public string StateOf(ResponseView response) => (kind, response.State) switch
     {
+        (_, ResponseState.Signing) when response.IsAsking => words.PartiesAreAsked,
+        (_, ResponseState.Ready) when response.ForSignersOnly => words.QuorumIsMissed,
+        (_, ResponseState.Ready) when response.IsAsking =>
+            words["Alle har svart.", "Alle har svara.", "All have answered."],
         (JointTextKind.OpEd, ResponseState.Ready) => words[
             "Kronikken kan sendes til avisen.",
             "Kronikken kan sendast til avisa.",
@@ -237,7 +241,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Det blir ikke noe felles notat.",
             "Det blir ikkje noko felles notat.",
             "There will be no joint notes."],
-        _ => words.StateOf(state),
+        _ => words.StateOf(response.State),
     };
 
     public string TaskOf(string type) => (kind, type) switch
@@ -247,7 +251,8 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Vel kven som skriv kronikken",
             "Choose who writes the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Section) => words["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
-        (JointTextKind.OpEd, WaitingTypes.Signature) => words["Signer kronikken", "Signer kronikken", "Sign the op-ed"],
+        (JointTextKind.OpEd, WaitingTypes.Signature) => words[
+            "Les kronikken og svar", "Les kronikken og svar", "Read the op-ed and answer"],
         (JointTextKind.OpEd, WaitingTypes.Submission) => words[
             "Send kronikken til avisen, og si fra når den er trykt",
             "Send kronikken til avisa, og sei frå når han er trykt",
@@ -261,9 +266,9 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Skriv på notatet til høyringa",
             "Help write the notes for the hearing"],
         (JointTextKind.OralHearing, WaitingTypes.Signature) => words[
-            "Signer notatet til høringen",
-            "Signer notatet til høyringa",
-            "Sign the notes for the hearing"],
+            "Les notatet til høringen og svar",
+            "Les notatet til høyringa og svar",
+            "Read the notes for the hearing and answer"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => Submit,
         _ => words.TaskOf(type),
     };

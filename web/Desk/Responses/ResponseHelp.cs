@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
+using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
@@ -13,35 +14,45 @@ internal static class ResponseHelp
         [
             new(words["Svare på en høring sammen", "Svare på ei høyring saman", "Respond to a consultation together"],
                 words[
-                    $"Åpne en høring, eller velg **{words.NewHearing}**. Velg hvem som er med, og trykk på **{words.BeginResponse}**.",
-                    $"Opne ei høyring, eller vel **{words.NewHearing}**. Vel kven som er med, og trykk på **{words.BeginResponse}**.",
-                    $"Open a consultation, or choose **{words.NewHearing}**. Choose who takes part, and press **{words.BeginResponse}**."],
+                    $"Åpne en høring, eller velg **{words.NewHearing}**. Lim inn utkastet, velg hvem dere spør, og"
+                    + $" trykk på **{words.AskForAnswers}**.",
+                    $"Opne ei høyring, eller vel **{words.NewHearing}**. Lim inn utkastet, vel kven de spør, og "
+                    + $"trykk på **{words.AskForAnswers}**.",
+                    $"Open a consultation, or choose **{words.NewHearing}**. Paste the draft, choose who to ask, "
+                    + $"and press **{words.AskForAnswers}**."],
+                words[
+                    $"Har dere ikke noe utkast? Velg **{words.WriteTogetherFirst}**.",
+                    $"Har de ikkje noko utkast? Vel **{words.WriteTogetherFirst}**.",
+                    $"No draft yet? Choose **{words.WriteTogetherFirst}**."],
                 words[
                     $"Vil dere ikke svare? **{words.WeDoNotAnswer}** gjelder bare senteret deres.",
                     $"Vil de ikkje svare? **{words.WeDoNotAnswer}** gjeld berre senteret dykkar.",
                     $"Not responding? **{words.WeDoNotAnswer}** applies only to your centre."]),
-            new(words["Skrive og foreslå endringer", "Skrive og føreslå endringar", "Write and suggest changes"],
+            new(words["Lese og svare", "Lese og svare", "Read and answer"],
                 words[
-                    $"De som skriver en del, retter rett i teksten. Alle andre bruker **{words.SuggestChange}** eller en kommentar.",
-                    $"Dei som skriv ein del, rettar rett i teksten. Alle andre brukar **{words.SuggestChange}** eller ein kommentar.",
-                    $"Those who write a section edit its text directly. Everyone else uses **{words.SuggestChange}** or a comment."],
+                    $"En leder velger **{words.AnswerYes}**, **{words.AnswerWithReservation}** eller "
+                    + $"**{words.AnswerNo}**, og trykker på **{words.GiveAnswer}**.",
+                    $"Ein leiar vel **{words.AnswerYes}**, **{words.AnswerWithReservation}** eller "
+                    + $"**{words.AnswerNo}**, og trykkjer på **{words.GiveAnswer}**.",
+                    $"A leader chooses **{words.AnswerYes}**, **{words.AnswerWithReservation}** or "
+                    + $"**{words.AnswerNo}**, and presses **{words.GiveAnswer}**."],
                 words[
-                    "Senteret som leder arbeidet, godtar eller avviser hvert forslag.",
-                    "Senteret som leier arbeidet, godtek eller avviser kvart forslag.",
-                    "The lead centre accepts or rejects each suggestion."]),
-            new(words["Signere", "Signere", "Sign"],
+                    $"Dere kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
+                    $"De kan kommentere, bruke **{words.SuggestChange}** og endre svaret til teksten er ferdig.",
+                    $"You can comment, use **{words.SuggestChange}** and change your answer until the text is "
+                    + "finished."]),
+            new(words["Rette teksten", "Rette teksten", "Correct the text"],
                 words[
-                    $"Senteret som leder, velger **{words.LockText}** og så **{words.AskForSignatures}**.",
-                    $"Senteret som leier, vel **{words.LockText}** og så **{words.AskForSignatures}**.",
-                    $"The lead centre chooses **{words.LockText}** and then **{words.AskForSignatures}**."],
+                    $"Senteret som leder, godtar forslag eller velger **{words.CorrectText}**.",
+                    $"Senteret som leier, godtek forslag eller vel **{words.CorrectText}**.",
+                    $"The lead centre accepts suggestions, or chooses **{words.CorrectText}**."],
                 words[
-                    $"En leder på hvert senter velger **{words.ReadAndSign}**. Dere kan signere, ta unntak, være uenige eller la være.",
-                    $"Ein leiar på kvart senter vel **{words.ReadAndSign}**. De kan signere, ta unntak, vere usamde eller la vere.",
-                    $"A leader at each centre chooses **{words.ReadAndSign}**. You can sign, make exceptions, disagree or abstain."],
-                words[
-                    $"Har nok signert, kan dere bruke **{words.EndSigning}** i stedet for å vente på resten.",
-                    $"Har nok signert, kan de bruke **{words.EndSigning}** i staden for å vente på resten.",
-                    $"If enough have signed, you can use **{words.EndSigning}** instead of waiting for the rest."]),
+                    "Alle som har svart, ser endringen og svarer på nytt. Et ja som ikke blir gitt igjen, kommer "
+                    + "ikke med.",
+                    "Alle som har svara, ser endringa og svarer på nytt. Eit ja som ikkje blir gitt igjen, kjem "
+                    + "ikkje med.",
+                    "All who have answered see the change and answer again. A yes that is not repeated is left "
+                    + "out."]),
             new(words["Sende svaret", "Sende svaret", "Send the response"],
                 words[
                     $"**{words.Submit}** lager fila og viser svaret på nettstedet.",
@@ -52,9 +63,9 @@ internal static class ResponseHelp
                     $"**De sender fila sjølve** til dei som spurde. Trykk så på **{words.IsSent}**.",
                     $"**You send the file yourselves** to those who asked. Then press **{words.IsSent}**."],
                 words[
-                    $"Er noe merket som personopplysninger? Rett det, eller trykk på **{words.MayBePublished}**. Så kan svaret bli ferdig.",
-                    $"Er noko merkt som personopplysningar? Rett det, eller trykk på **{words.MayBePublished}**. Så kan svaret bli ferdig.",
-                    $"Is something marked as personal data? Correct it, or press **{words.MayBePublished}**. Then the response can be finished."]),
+                    $"Må et navn bort etterpå? Åpne **{words.MustSomethingGo}**",
+                    $"Må eit namn bort etterpå? Opne **{words.MustSomethingGo}**",
+                    $"Must a name go afterwards? Open **{words.MustSomethingGo}**"]),
         ];
     }
 }

@@ -21,7 +21,21 @@ internal sealed class ResponseMessages : IDeskMessages
         new("response.resumed", "Arbeidet er i gang igjen", "Arbeidet er i gang att", "The work has resumed"),
         new("response.hearing_cancelled", "Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"),
         new("response.hearing_moved", "Høringen har fått ny tid", "Høyringa har fått ny tid", "The hearing has a new time"),
-        new("response.signature", "Signer høringssvaret", "Signer høyringssvaret", "Sign the joint response"),
+        new(
+            "response.reading",
+            "Les utkastet, og si hva dere mener",
+            "Les utkastet, og sei kva de meiner",
+            "Read the draft, and say what you think"),
+        new(
+            "response.finishing",
+            "Se svarene, og gjør teksten ferdig eller gi opp",
+            "Sjå svara, og gjer teksten ferdig eller gi opp",
+            "See the answers, and finish the text or give up"),
+        new(
+            "response.signature",
+            "Les høringssvaret og svar",
+            "Les høyringssvaret og svar",
+            "Read the joint response and answer"),
         new(
             "response.section",
             "Skriv deres del av høringssvaret",
@@ -39,9 +53,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "Reply to suggestions and comments"),
         new(
             "response.signing",
-            "Teksten er låst. Be de andre signere",
-            "Teksten er låst. Be dei andre signere",
-            "The text is locked. Ask the others to sign"),
+            "Be de andre om svar når teksten er klar",
+            "Be dei andre om svar når teksten er klar",
+            "Ask the others for answers when the text is ready"),
         new(
             "response.findings",
             "Se på det som kan være personopplysninger",
@@ -54,9 +68,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "The response is ready. Send it, and say so here"),
         new(
             "response.submission",
-            "Nok har signert. Lag det ferdige svaret",
-            "Nok har signert. Lag det ferdige svaret",
-            "Enough have signed. Finish the response"),
+            "Lag det ferdige svaret",
+            "Lag det ferdige svaret",
+            "Finish the response"),
         new(
             "consultation.discovered",
             "Vil dere svare på denne høringen?",
@@ -71,6 +85,31 @@ internal sealed class ResponseMessages : IDeskMessages
             "Dere har trukket dere. De andre får beskjed.",
             "De har trekt dykk. Dei andre får beskjed.",
             "You have left. The others will be told."),
+        new(
+            "tekst-spurt",
+            "De andre er spurt. Husk å svare selv også.",
+            "Dei andre er spurde. Hugs å svare sjølve òg.",
+            "The others have been asked. Remember to answer, too."),
+        new(
+            "tekst-rettet",
+            "Teksten er rettet. De som svarte på en annen tekst, må svare på nytt.",
+            "Teksten er retta. Dei som svara på ein annan tekst, må svare på nytt.",
+            "The text is corrected. Those who answered another text must answer again."),
+        new(
+            "tekstdel-slettet",
+            "Delen er slettet for godt. Det du ser nedenfor, står igjen.",
+            "Delen er sletta for godt. Det du ser nedanfor, står att.",
+            "The section is erased for good. What you see below remains."),
+        new(
+            "uttalelse-slettet",
+            "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",
+            "Orda deira er sletta for godt. Teksten, og om dei sa ja eller nei, står att.",
+            "Their words are erased for good. The text remains, and so does their yes or no."),
+        new(
+            "overskrift-slettet",
+            "Overskriften er slettet for godt. Teksten står igjen.",
+            "Overskrifta er sletta for godt. Teksten står att.",
+            "The headline is erased for good. The text remains."),
         new("svart", "Svaret er gitt.", "Svaret er gitt.", "Your answer is recorded."),
         new("del-flyttet", "Delen er flyttet.", "Delen er flytta.", "The section is moved."),
         new(
@@ -137,9 +176,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "First look at what may be personal data."),
         new(
             "response.not_discussed",
-            "Sentrene signerer nå, så teksten kan ikke endres. Det du skrev, står her fortsatt. Be senteret som leder arbeidet, om å åpne teksten igjen.",
-            "Sentera signerer no, så teksten kan ikkje endrast. Det du skreiv, står her framleis. Be senteret som leier arbeidet, om å opne teksten igjen.",
-            "The centres are signing, so the text cannot be changed. What you wrote is still here. Ask the lead centre to reopen the text."),
+            "Teksten tar ikke imot forslag og kommentarer nå. Det du skrev, står her fortsatt.",
+            "Teksten tek ikkje imot forslag og kommentarar no. Det du skreiv, står her framleis.",
+            "The text takes no suggestions or comments now. What you wrote is still here."),
         new(
             "response.not_signing",
             "Dere kan ikke signere nå. Se på svaret hvorfor.",
@@ -215,24 +254,19 @@ internal sealed class ResponseMessages : IDeskMessages
             "The text changed while you were reading. Read it again, and then answer."),
         new(
             "verdict.no_exception",
-            "Kryss av for delene dere ikke står bak.",
-            "Kryss av for delane de ikkje står bak.",
-            "Tick the sections that you do not stand behind."),
+            "Skriv hva forbeholdet er.",
+            "Skriv kva atterhaldet er.",
+            "Say what your reservation is."),
         new(
             "verdict.all_excepted",
-            "Dere har unntatt alle delene. Velg at dere er uenige, eller avstår.",
-            "De har unnateke alle delane. Vel at de er usamde, eller står over.",
-            "You have made an exception of every section. Choose to disagree or abstain."),
-        new(
-            "verdict.no_dissent_text",
-            "Skriv med egne ord hva dere er uenige i.",
-            "Skriv med eigne ord kva de er usamde i.",
-            "Say in your own words what you disagree with."),
+            "Dere har unntatt alle delene. Ta bort et kryss, eller svar nei.",
+            "De har unnateke alle delane. Ta bort eit kryss, eller svar nei.",
+            "You have excepted every section. Untick one, or answer no."),
         new(
             "verdict.words_of_nothing",
-            "Egne ord hører til unntak og uenighet. Velg et av dem, eller ta bort teksten.",
-            "Eigne ord høyrer til unntak og usemje. Vel eitt av dei, eller ta bort teksten.",
-            "Your own words go with exceptions or disagreement. Choose one of those, or remove the text."),
+            "Du har skrevet et forbehold. Velg «Ja, med et forbehold», eller tøm feltet.",
+            "Du har skrive eit atterhald. Vel «Ja, med eit atterhald», eller tøm feltet.",
+            "You have written a reservation. Choose ‘Yes, with a reservation’, or empty the field."),
         new(
             "finding.person_required",
             "Dette må en person se på. Logg inn med din egen lenke.",
@@ -275,9 +309,16 @@ internal sealed class ResponseMessages : IDeskMessages
             "Someone has already answered the suggestion."),
         new(
             "verdict.exceptions_of_nothing",
-            "Du har krysset av for deler dere ikke står bak. Velg «Vi signerer, men ikke alle delene», eller ta bort kryssene.",
-            "Du har kryssa av for delar de ikkje står bak. Vel «Vi signerer, men ikkje alle delane», eller ta bort kryssa.",
-            "You have ticked sections that you do not stand behind. Choose ‘We sign, but not every section’, or untick them."),
+            "Du har krysset av for deler dere ikke står bak. Velg «Ja, med et forbehold», eller ta bort kryssene.",
+            "Du har kryssa av for delar de ikkje står bak. Vel «Ja, med eit atterhald», eller ta bort kryssa.",
+            "You have ticked sections that you do not stand behind. Choose ‘Yes, with a reservation’, or untick "
+            + "them."),
+        new(
+            "submission.changed_meanwhile",
+            "Svarene, forslagene eller teksten er endret mens du leste. Se over hvem som er med, og prøv igjen.",
+            "Svara, forslaga eller teksten er endra medan du las. Sjå over kven som er med, og prøv igjen.",
+            "The answers, the suggestions or the text changed while you were reading. Check who is included, and "
+            + "try again."),
         new("verdict.none", "Velg hva dere sier.", "Vel kva de seier.", "Choose your answer."),
         new(
             "submission.no_outcome",

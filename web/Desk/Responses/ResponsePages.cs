@@ -4,11 +4,8 @@ using Microsoft.AspNetCore.Http;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Members;
-using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.Networks;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
@@ -17,34 +14,8 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
-/// <summary>The model of a consultation with its joint response, for participants.</summary>
-/// <param name="Hearing">The consultation.</param>
-/// <param name="Response">The response; null if there is none that the caller may see.</param>
-/// <param name="Findings">Unconfirmed findings of possible personal data.</param>
-/// <param name="Submission">The submission, if there is one.</param>
-/// <param name="Empty">The numbers of empty sections, which are not in the letter.</param>
-/// <param name="Suggested">The numbers of sections with open amendments.</param>
-/// <param name="Unanswered">The numbers of sections where others wait for a reply from the organisation.</param>
-public sealed record ManageResponseModel(
-    ConsultationView Hearing, ResponseView? Response, ImmutableArray<FindingView> Findings, SubmissionView? Submission, ImmutableArray<int> Empty,
-    ImmutableArray<int> Suggested,
-    ImmutableArray<int> Unanswered)
-{
-    /// <summary>The centres that can begin a response: those that coordinate the national network. Empty if there is one already.</summary>
-    public ImmutableArray<OrganisationId> Coordinators { get; init; } = [];
-
-    /// <summary>The networks that a response can begin with.</summary>
-    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
-
-    /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
-    public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
-
-    /// <summary>The suggested contact person for the letter: the caller, at the centre's telephone number and e-mail address.</summary>
-    public ResponseContact? Contact { get; init; }
-}
-
-/// <summary>All steps of a joint response, from its start to its outcome.</summary>
-internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+/// <summary>The steps of a joint text, from asking to its outcome.</summary>
+internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer, JointTextPage page) : IDeskSection
 {
     private const int AtOnce = 100;
 
@@ -55,7 +26,6 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         new("arrangeSections", "POST", "/desk/{organisation}/svar/{id}/deler", Role.Editor, Arrange)
             { Buttons = ["opp", "ned", "slett", "hent"] },
         new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
-        new("beginResponse", "POST", "/desk/{organisation}/svar/{id}/start", Role.Editor, Start),
         new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
             { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp", "lukk", "slett-overskrift"] },
         new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
@@ -67,45 +37,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             { Publishes = Public, Buttons = ["sendt"] },
     ];
 
-    private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
-    {
-        if (it.Id<ConsultationId>() is not { } id || (await grains.Consultation(id).Get(it.By, cancellation)).Value is not { } hearing)
-        {
-            return DeskResponse.To($"{it.At.Home}/svar");
-        }
-
-        var consultation = grains.Consultation(id);
-        var response = (await consultation.Response(it.By, cancellation)).Value;
-        var findings = response is { OpenFindings: > 0 } ? (await consultation.Findings(it.By, false, 0, AtOnce, cancellation)).Value : [];
-        var submission = response is { State: ResponseState.Submitted } ? (await consultation.Submission(it.By, cancellation)).Value : null;
-        ImmutableArray<int> empty = response is { State: not ResponseState.Submitted }
-            ? [.. response.Sections.Where(section => section.Bytes == 0).Select(section => section.Number)] : [];
-        var suggested = await consultation.Amendments(it.By, AmendmentState.Open, 0, AtOnce, cancellation);
-        var waiting = (await consultation.WaitingFor(it.By, it.Organisation, cancellation)).Value;
-        return await renderer.Desk<ManageResponsePage>(it.At, new ManageResponseModel(
-            hearing, response, findings.IsDefault ? [] : findings, submission, empty,
-            suggested.Value.IsDefault ? [] : [.. suggested.Value.Select(one => one.Section)],
-            response is { State: ResponseState.Drafting or ResponseState.Frozen } ? waiting?.Unanswered ?? [] : [])
-        {
-            Contact = response is { State: ResponseState.Ready } && response.Lead == it.Organisation ? await Contact(it, cancellation) : null,
-            Networks = response is null ? await LabelFields.Choice(it, hearing.Profile, cancellation) : NetworkChoice.None,
-            PartyChanges = waiting?.PartyChanges ?? [],
-            Coordinators = response is null && hearing.Response is null ? await Coordinators(it, cancellation) : [],
-        });
-    }
-
-    private async Task<ResponseContact> Contact(DeskRequest it, CancellationToken cancellation)
-    {
-        var centre = it.At.Site.Centres.FirstOrDefault(one => one.Id == it.Organisation)?.Profile.Contact;
-        var staff = (await grains.PersonQueries.Staff(it.By, it.Organisation, null, AtOnce, cancellation)).Value;
-        var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == it.By.Person)?.Details?.Name;
-        return new(name, centre?.Telephone, centre?.Email);
-    }
-
-    private async Task<ImmutableArray<OrganisationId>> Coordinators(DeskRequest it, CancellationToken cancellation) =>
-        it.At.Site.NationalNetwork is { } national
-            ? [.. from one in await grains.NetworkQueries.Members(national.Id, new(MembershipState.Active, "coordinator"), null, AtOnce, cancellation)
-                  select one.Member] : [];
+    private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        page.Show(request, cancellation);
 
     /// <summary>Moves a section by one place, deletes it or brings it back.</summary>
     private async Task<DeskResponse> Arrange(DeskRequest it, CancellationToken cancellation)
@@ -160,31 +93,6 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
                 ? deadline.DayNumber - day.DayNumber : now;
     }, cancellation);
 
-    /// <summary>Starts the response, with one section for each question.</summary>
-    private Task<DeskResponse> Start(DeskRequest it, CancellationToken cancellation) => Step(it, async consultation =>
-    {
-        ImmutableArray<OrganisationId> centres = [
-            it.Organisation, .. it.At.Site.Names.Keys.Where(
-                id => it.Form["med"].Contains(id.Value) && id != it.Organisation).OrderBy(id => id.Value, StringComparer.Ordinal)];
-        var atLeast = it.Text("minst") switch { "alle" => centres.Length, "en" => 1, _ => (centres.Length + 1) / 2 };
-        Quorum quorum = new(atLeast, [], it.Text("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners);
-        var found = await consultation.Get(it.By, cancellation);
-        if (found.Value?.Profile is not { } profile)
-        {
-            return found.Refusal;
-        }
-
-        var language = it.Text("sprak") is "nn" or "en" ? it.Text("sprak") : "nb";
-        var titles = profile.Questions.IsEmpty ? DeskWords.In(language).For(profile.Kind).FirstSections : profile.Questions;
-        ImmutableArray<SectionText> sections = [.. titles.Select(title => new SectionText(title, "", null))];
-        NewResponse response = new(it.Organisation, centres, language, quorum, false, sections)
-        {
-            OpensConsultation = true,
-            Change = LabelFields.ChangeIn(it, await LabelFields.Choice(it, profile, cancellation), centres.Remove(it.Organisation)),
-        };
-        return (await consultation.BeginResponse(it.Command(), response, cancellation)).Refusal;
-    }, cancellation);
-
     /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
     private async Task<DeskResponse> Move(DeskRequest it, ConsultationId id, CancellationToken cancellation)
     {
@@ -199,8 +107,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
             return reopened.Succeeded ? DeskResponse.To(SectionIn(it, id, it.Number("del") ?? 1)) : await Show(it.With(reopened.Refusal), cancellation);
         }
 
-        var confirmed = PersonalDataQuestion.ConfirmedIn(it.Form).Where(text => FindingId.TryFrom(text, out _)).Select(text => new FindingId(text));
-        ReviewedStep step = new(it.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning, [.. confirmed]);
+        ReviewedStep step =
+            new(it.Button == "las" ? LockingStep.Freeze : LockingStep.BeginSigning, FindingQuestions.ConfirmedIn(it));
         var refusal = (await grains.Consultation(id).Advance(it.Command(), step, cancellation)).Refusal;
         var question = refusal?.Code == "response.findings_open" ? await AskAboutFindings(it, id, cancellation) : null;
         return question ?? await After(it, id, refusal, cancellation);
@@ -276,6 +184,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
         NewSubmission submission = new(ResponseFormat.Docx, channel, Receipt: null, Reference: null, request.Address("adresse"), At: null, contact)
         {
             IsUnsent = isLetter,
+            Previewed = request.LineOrNull("sett"),
         };
         return (await consultation.Submit(request.Command(), submission, cancellation)).Refusal;
     }, cancellation);
@@ -319,8 +228,10 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer)
     private async Task<DeskResponse> Step(DeskRequest it, Func<IConsultationGrain, Task<Refusal?>> take, CancellationToken cancellation) =>
         it.Id<ConsultationId>() is { } id ? await After(it, id, await take(grains.Consultation(id)), cancellation) : it.ToSection();
 
-    private async Task<DeskResponse> After(DeskRequest request, ConsultationId id, Refusal? refusal, CancellationToken cancellation) =>
-        refusal is null ? DeskResponse.To($"{request.At.Home}/svar/{id}", "lagret") : await Show(request.With(refusal), cancellation);
+    private Task<DeskResponse> After(
+        DeskRequest request, ConsultationId id, Refusal? refusal, CancellationToken cancellation) =>
+        page.After(
+            request, id, refusal, request.Button == "slett-overskrift" ? "overskrift-slettet" : "lagret", cancellation);
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
     private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)

@@ -8,10 +8,6 @@ internal static class ResponseWords
 {
     extension(DeskWords words)
     {
-        public string UsualRules(string language) => words[
-            $"Dere skriver på {language}, og minst halvparten skal signere; blir det færre, går teksten fra dem som har signert.",
-            $"De skriv på {language}, og minst halvparten skal signere; blir det færre, går teksten frå dei som har signert.",
-            $"You write in {language}, and at least half should sign. If fewer do, the text is from those who have signed."];
         public KindWords For(JointTextKind kind) => new(words, kind);
         public string WhenIsHearing => words["Når er høringen?", "Når er høyringa?", "When is the hearing?"];
         public string GiveTimeOrDeadline => words[
@@ -25,7 +21,7 @@ internal static class ResponseWords
             "Berre dei som er med, ser kronikken før han står på trykk. Han nemner berre dei som signerer.",
             "Only those who take part see the op-ed before it is printed. It names only those who sign."];
         public string TheseTakePart => words["Disse er med", "Desse er med", "These take part"];
-        public string WhoSigned => words["Hvem har signert", "Kven har signert", "Who has signed"];
+        public string WhoAnswered => words["Hvem har svart", "Kven har svara", "Who has answered"];
         public string TheHearing => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[
             "Hva er det høring om?", "Kva er det høyring om?", "What is the consultation about?"];
@@ -46,7 +42,6 @@ internal static class ResponseWords
             "Andre senter svarer på denne høyringa.",
             "Other centres are responding to this consultation."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
-        public string WhoTakesPart => words["Hvem er med?", "Kven er med?", "Who takes part?"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
         public string WaitsForAnswer => words[
             "venter på svar fra dere", "ventar på svar frå dykk", "waiting for your reply"];
@@ -69,7 +64,6 @@ internal static class ResponseWords
             "Siste dag for forslag og kommentarar",
             "Last day for suggestions and comments"];
         public string SigningEnds => words["Siste dag for å signere", "Siste dag for å signere", "Last day to sign"];
-        public string ReadAndSign => words["Les og signer", "Les og signer", "Read and sign"];
         public string LeadersSign => words[
             "En leder må signere for senteret.",
             "Ein leiar må signere for senteret.",
@@ -84,7 +78,6 @@ internal static class ResponseWords
             "Nok har signert, men nokon har ikkje svart. De kan vente på dei, eller avslutte signeringa no. Då kan dei ikkje signere lenger.",
             "Enough have signed, but some have not answered. You can wait for them, or end the signing now. Then they can no longer sign."];
         public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "End the signing"];
-        public string IsEmpty => words["tom", "tom", "empty"];
         public string EmptyAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
         public string OthersWaitForAnswer(string titles) => words[
@@ -110,7 +103,6 @@ internal static class ResponseWords
             "Brevet manglar adressa dykkar. Skriv ho i",
             "The letter lacks your address. Enter it under"];
         public string CorrectHearing => words["Rett høringen", "Rett høyringa", "Edit the consultation"];
-        public string TheText => words["Teksten", "Teksten", "The text"];
         public string NewSection => words["Ny del", "Ny del", "New section"];
         public string AsWordFile => words["Last ned som Word-fil", "Last ned som Word-fil", "Download as a Word file"];
         public string PersonalData => words[
@@ -187,14 +179,19 @@ internal static class ResponseWords
             _ => "",
         };
 
-        private string DaysLeft(int days) =>
-            $"{days} {(days == 1 ? words["dag igjen", "dag att", "day left"] : words["dager igjen", "dagar att", "days left"])}";
+        private string DaysLeft(int days) => days switch
+        {
+            0 => words["siste dag", "siste dag", "last day"],
+            1 => words["1 dag igjen", "1 dag att", "1 day left"],
+            _ => words[$"{days} dager igjen", $"{days} dagar att", $"{days} days left"],
+        };
 
         /// <summary>Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.</summary>
         public string HowFar(ConsultationView hearing) =>
             hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } it }
                 ? $"{signatures} {words["av", "av", "of"]} {it.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (hearing is { Response: ResponseState.Signing, Profile.Kind: not JointTextKind.OpEd } ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
+                    + (hearing is { Response: ResponseState.Signing, Profile.Kind: not JointTextKind.OpEd, State: ConsultationState.Open }
+                        ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
                 : "";
     }
 }

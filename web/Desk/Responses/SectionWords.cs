@@ -45,7 +45,6 @@ internal static class SectionWords
         public string Write => words["Skriv", "Skriv", "Write"];
         public string NothingChanged => words[
             "Du har ikke endret noe ennå.", "Du har ikkje endra noko enno.", "You have not changed anything yet."];
-        public string Comments => words["Kommentarer", "Kommentarar", "Comments"];
         public string Comment => words["Ny kommentar", "Ny kommentar", "New comment"];
         public string SendComment => words["Send kommentar", "Send kommentar", "Send the comment"];
         public string Reply => words["Svar", "Svar", "Reply"];

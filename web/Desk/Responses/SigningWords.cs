@@ -2,32 +2,49 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
-/// <summary>The texts for signing a response.</summary>
+/// <summary>The texts for answering whether a party stands behind a joint text.</summary>
 internal static class SigningWords
 {
     extension(DeskWords words)
     {
-        public string YouSignFor => words["Du svarer for", "Du svarer for", "You are answering for"];
-        public string ChangedSinceYouSigned => words[
-            "Dette er endret siden dere signerte",
-            "Dette er endra sidan de signerte",
-            "What has changed since you signed"];
-        public string WhatDoYouSay => words["Hva sier dere?", "Kva seier de?", "What do you say?"];
-        public string VerdictSign => words["Vi signerer", "Vi signerer", "We sign"];
-        public string VerdictExcept => words[
-            "Vi signerer, men ikke alle delene",
-            "Vi signerer, men ikkje alle delane",
-            "We sign, but not every section"];
-        public string VerdictDissent => words[
-            "Vi er uenige, og sier det med egne ord",
-            "Vi er usamde, og seier det med eigne ord",
-            "We disagree, and say so in our own words"];
-        public string VerdictAbstain => words["Vi tar ikke stilling", "Vi tek ikkje stilling", "We abstain"];
-        public string VerdictNothing => words["Vi har ingen merknader", "Vi har ingen merknader", "We have no comments"];
-        public string ExceptionsAndWords => words[
-            "Unntak og egne ord", "Unntak og eigne ord", "Exceptions and your own words"];
+        public string OurAnswer => words["Hva sier dere?", "Kva seier de?", "What do you say?"];
+        public string ChangedSinceYouAnswered => words[
+            "Dette er endret siden dere svarte",
+            "Dette er endra sidan de svara",
+            "What has changed since you answered"];
+        public string DoYouStandBehind(string party) => words[
+            $"Står {party} bak teksten?",
+            $"Står {party} bak teksten?",
+            $"Does {party} stand behind the text?"];
+        public string AnswerYes => words["Ja", "Ja", "Yes"];
+        public string AnswerWithReservation => words[
+            "Ja, med et forbehold",
+            "Ja, med eit atterhald",
+            "Yes, with a reservation"];
+        public string AnswerNo => words["Nei", "Nei", "No"];
+        public string ReservationOrReason => words[
+            "Forbeholdet, eller hvorfor dere sier nei",
+            "Atterhaldet, eller kvifor de seier nei",
+            "Your reservation, or why you say no"];
+        public string WhatALetterShows => words[
+            "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten. Et nei "
+            + "uten ord står som «Avstår». Svarer dere ikke, blir dere ikke nevnt.",
+            "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten. Eit nei utan"
+            + " ord står som «Avstår». Svarer de ikkje, blir de ikkje nemnde.",
+            "Your organisation’s name, your answer and what you write here become public with the text. A no "
+            + "without words appears as ‘Abstains’. If you do not answer, you are not named."];
+        public string WhatAnOpEdShows => words[
+            "Sier dere ja, blir navnet på organisasjonen og forbeholdet offentlig sammen med kronikken. Et nei "
+            + "ser bare de som er med.",
+            "Seier de ja, blir namnet på organisasjonen og atterhaldet offentleg saman med kronikken. Eit nei ser"
+            + " berre dei som er med.",
+            "If you say yes, your organisation’s name and any reservation become public with the op-ed. Only "
+            + "those who take part see a no."];
+        public string ExceptWholeSections => words[
+            "Forbehold om hele deler",
+            "Atterhald om heile delar",
+            "Except whole sections"];
         public string NotBehind => words["Vi står ikke bak:", "Vi står ikkje bak:", "We do not stand behind:"];
-        public string OwnWords => words["Egne ord", "Eigne ord", "Your own words"];
         public string GiveAnswer => words["Gi svar", "Gi svar", "Give our answer"];
     }
 }

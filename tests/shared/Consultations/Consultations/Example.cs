@@ -47,9 +47,9 @@ internal static class Example
         [.. findings.Select(it => new KnownFinding(ResponseFindings.IdOf(it), it.Kind))];
 
     /// <summary>A response of three centres with two sections.</summary>
-    public static Consultation Begin(Quorum quorum, bool hides = false)
+    public static Consultation Begin(Quorum quorum, bool hides = false, bool leadFinishes = false)
     {
-        NewResponse response = new(Kbt, [Varres, Bikuben], "nb", quorum, hides, []);
+        NewResponse response = new(Kbt, [Varres, Bikuben], "nb", quorum, hides, []) { LeadFinishes = leadFinishes };
         return Opened.After(it => it.Begin(
             Editor(Kbt), Opened, response, NothingMissing, [Section(1, "Vi støtter forslaget."), Section(2, "Vi har innvendinger.")], Noon));
     }

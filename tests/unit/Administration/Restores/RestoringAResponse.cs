@@ -17,6 +17,14 @@ public class RestoringAResponse
     }
 
     [Fact]
+    public void a_signature_whose_reservation_was_lost_does_not_count()
+    {
+        var reservation = backup.Says(Varres, Verdict.SignExcept) with { TextHash = "hash" };
+
+        Assert.Empty(Restored(backup.Judge(reservation, "Ikke om tvang.")).Signatures);
+    }
+
+    [Fact]
     public void abandons_it_again() =>
         Assert.Equal(ResponseState.Abandoned, Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State);
 

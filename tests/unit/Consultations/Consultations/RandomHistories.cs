@@ -15,13 +15,13 @@ public class RandomHistories
     private const int Steps = 160;
     private static readonly int stories = Trials.Size(60, 100, 300);
 
-    [Fact]
-    public void leave_no_signature_on_what_was_not_read_and_lose_no_edit()
+    [Theory, InlineData(false), InlineData(true)]
+    public void leave_no_signature_on_what_was_not_read_and_lose_no_edit(bool leadFinishes)
     {
         var done = new Dictionary<string, int>();
         for (var seed = 0; seed < stories; seed++)
         {
-            Story story = new(seed);
+            Story story = new(seed, leadFinishes);
             for (var i = 0; i < Steps; i++)
             {
                 var what = story.Step();
@@ -37,9 +37,11 @@ public class RandomHistories
                 "add yes", "leave yes", "hand-over yes" },
             it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}"));
         Assert.Contains("submit response.findings_open", done.Keys);
+        Assert.Equal(leadFinishes, done.GetValueOrDefault("correct yes") > stories);
+        Assert.Equal(leadFinishes, done.ContainsKey("correct response.findings_open"));
     }
 
-    private sealed class Story(int seed)
+    private sealed class Story(int seed, bool leadFinishes)
     {
         private const string Called = "Ring 22 33 44 55.";
         private static readonly string[] texts = ["Ja.", "Nei.", "Kanskje.", "Vi vet ikke.", "Vi vil ha mer tid.", Called];
@@ -51,7 +53,10 @@ public class RandomHistories
         private readonly List<OrganisationId> _parties = [Kbt, Varres, Bikuben];
         private OrganisationId _lead = Kbt;
         private List<string>? _sent;
-        private Consultation _it = Begin(new(seed % 3 + 1, seed % 2 == 0 ? [] : [Varres], seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit));
+        private Consultation _it = Begin(
+            new(
+                seed % 3 + 1, seed % 2 == 0 ? [] : [Varres], seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit),
+            leadFinishes: leadFinishes);
         private DateTimeOffset _now = Noon;
 
         private JointResponse Response => _it.Response;
@@ -97,8 +102,13 @@ public class RandomHistories
                 return "what was submitted is not what there is";
             }
 
+            if (!signers.SetEquals(Response.Named.Where(it => it.IsSignature).Select(it => it.Centre)))
+            {
+                return "the letter has other signers than those who read its text";
+            }
+
             var all = _said.Count == Response.Centres.Length
-                && _said.All(it => it.Value.Verdict is not (Verdict.Sign or Verdict.SignExcept) || signers.Contains(it.Key));
+                && _said.All(it => signers.Contains(it.Key) || IsCurrentNo(it.Value.Verdict, it.Value.Read));
             return !signers.SetEquals(Response.Signatures.Select(it => it.Centre))
                 ? "a signature stands on a text that its centre did not read, or does not stand though it did"
                 : Response.HasQuorum != quorum ? "the quorum is wrong"
@@ -115,6 +125,9 @@ public class RandomHistories
         private bool Stands((Verdict Verdict, int[] Except, string[] Read) said) => said.Verdict is Verdict.Sign or Verdict.SignExcept
             && Enumerable.Range(0, _written.Count).All(i => said.Except.Contains(i + 1) || (i < said.Read.Length && said.Read[i] == _written[i][^1]));
 
+        private bool IsCurrentNo(Verdict verdict, string[] read) => verdict is not (Verdict.Sign or Verdict.SignExcept)
+            && (!leadFinishes || read.SequenceEqual(_written.Select(it => it[^1])));
+
         private string Write()
         {
             var by = _parties[_random.Next(_parties.Count)];
@@ -122,7 +135,8 @@ public class RandomHistories
             var number = isNew ? _written.Count + 1 : _random.Next(_written.Count) + 1;
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
-            return Take("write", Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), null), () =>
+            var what = Response.IsAsking && by == _lead ? "correct" : "write";
+            return Take(what, Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), null), () =>
             {
                 if (isNew)
                 {
@@ -139,11 +153,12 @@ public class RandomHistories
             var centre = _parties[_random.Next(_parties.Count)];
             var read = _written.Select(it => _random.Next(10) == 0 ? it[_random.Next(it.Count)] : it[^1]).ToArray();
             var verdict = _random.Next(2) == 0 ? Verdict.Sign : (Verdict)_random.Next(1, 6); // or few stories reach a quorum
-            int[] except = verdict == Verdict.SignExcept ? [_random.Next(_written.Count) + 1] : [];
+            var isReservation = leadFinishes && verdict == Verdict.SignExcept;
+            int[] except = verdict == Verdict.SignExcept && !isReservation ? [_random.Next(_written.Count) + 1] : [];
             CentreVerdict given = new(
                 centre, verdict, [.. except], null, [.. read.Select((text, i) => new SignedSection(i + 1, 0, Section(i + 1, text).Hash))], _now);
             return Take(
-                "judge", Response.Judge(Leader(centre), given, verdict == Verdict.Dissent ? "Vi er uenige." : null, _it.Plan, null, _now),
+                "judge", Response.Judge(Leader(centre), given, verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null, _it.Plan, null, _now),
                 () => _said[centre] = (verdict, except, read));
         }
 

@@ -86,7 +86,7 @@ public class WritingMail
         Assert.Equal(isTrue, SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state }));
 
     [Theory]
-    [InlineData("nb", "Les og signer høringssvaret: Ny lov"), InlineData("nn", "Les og signer høyringssvaret: Ny lov")]
+    [InlineData("nb", "Les høringssvaret og svar: Ny lov"), InlineData("nn", "Les høyringssvaret og svar: Ny lov")]
     public void tells_staff_what_to_do_about_a_hearing(string language, string line) =>
         Assert.Contains(
             line, MailText.Of(new("kbt"), "KBT", [new(WaitingTypes.Signature, "Ny lov")], "https://network.example", language).Text,

@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using NetworkBackend.Callers;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>A text that its lead finishes: the parties are asked at once, and a correction asks them again.</summary>
+internal sealed partial record JointResponse
+{
+    /// <summary>True if no date ends the work.</summary>
+    public bool LeadFinishes { get; init; }
+
+    /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
+    [JsonIgnore]
+    public bool IsAsking => LeadFinishes && TakesVerdicts;
+
+    [JsonIgnore]
+    public bool TakesVerdicts =>
+        State is ResponseState.Signing or ResponseState.Ready && SignOff == SignOffOutcome.None;
+
+    [JsonIgnore]
+    public bool IsDiscussed => State is ResponseState.Drafting or ResponseState.Frozen || IsAsking;
+
+    [JsonIgnore]
+    public bool HasText => Parts.Any(it => it.Bytes > 0);
+
+    /// <summary>
+    /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft.
+    /// </summary>
+    public Decision<ConsultationEvent> AskAtOnce(Caller by, NewResponse request, DateTimeOffset now) =>
+        ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed)).Then(events =>
+        {
+            var reviewed = With(events);
+            return reviewed.BeginSigning(by, Planning.Unlimited, notOpen: null, now)
+                .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
+        });
+
+    public ImmutableArray<ConsultationEvent> LapseOnHeadline() =>
+        Verdicts.IsEmpty ? [] : Advanced([new HeadlineChanged()]);
+
+    /// <summary>Completes the events of a new version. If the parties are asked, it must be fit to sign.</summary>
+    private Decision<ConsultationEvent> Corrected(
+        Caller by, ImmutableArray<ConsultationEvent> events, Section written, IEnumerable<FindingId> confirmed)
+    {
+        if (!IsAsking)
+        {
+            return events;
+        }
+
+        if (!With(events).HasText)
+        {
+            return ConsultationRefusals.NothingWritten;
+        }
+
+        if (written.Findings.Select(it => it.Id).Except(Confirmed).Except(confirmed).Any())
+        {
+            return ConsultationRefusals.FindingsOpen;
+        }
+
+        Decision<ConsultationEvent> correction = Advanced(events);
+        return correction.Then(it => With(it).ConfirmEach(by, confirmed));
+    }
+
+    /// <summary>A program need not say what it said no to. That no still has to lapse with a correction.</summary>
+    private ImmutableArray<SignedSection> ReadFor(CentreVerdict given)
+    {
+        if (LeadFinishes && !given.IsSignature)
+        {
+            return [.. Parts.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
+        }
+
+        return [.. given.Read.Select(it => it with { Version = Sections[it.Number - 1].Version })];
+    }
+}

@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Waiting;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The tasks that a joint text gives a party, before and after its deadline.</summary>
+internal static class ResponseTasks
+{
+    /// <param name="text">The joint text.</param>
+    /// <param name="party">One of its parties.</param>
+    /// <param name="isAsked">True if comments or amendments wait for the party's answer.</param>
+    /// <param name="now">The current time.</param>
+    public static ImmutableArray<ResponseStep> Of(
+        Consultation text, OrganisationId party, bool isAsked, DateTimeOffset now)
+    {
+        var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
+        if (text.State == ConsultationState.Closed)
+        {
+            return AfterDeadline(text, party, steps);
+        }
+
+        if (text.Profile.IsCancelled)
+        {
+            return steps.RemoveAll(it => it.Type != WaitingTypes.HearingCancelled);
+        }
+
+        if (steps.IsEmpty && WhileIdle(text, party, now) is { } step)
+        {
+            steps = [step];
+        }
+
+        return [.. steps.Select(it => ForThisRound(it, text, party, now))];
+    }
+
+    private static ImmutableArray<ResponseStep> AfterDeadline(
+        Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps)
+    {
+        var response = text.Response;
+        if (!response.LeadFinishes || party != response.Lead || text.Profile.IsCancelled)
+        {
+            return [];
+        }
+
+        if (response.IsUnderWay)
+        {
+            return [new(JointTextTaskTypes.Finishing, text.ReadyBy) { Change = response.Reminders + 1 }];
+        }
+
+        return steps.RemoveAll(it => it.Type != WaitingTypes.Sending);
+    }
+
+    /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
+    private static ResponseStep? WhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
+    {
+        var response = text.Response;
+        var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
+        if (party != response.Lead)
+        {
+            var isWanted = isDraft && now <= text.Plan.CommentStop && response.Unanswered.Contains(party);
+            return isWanted ? new(JointTextTaskTypes.Reading, text.Milestones.CommentStop, By: response.Lead) : null;
+        }
+
+        return response switch
+        {
+            { IsAsking: true } => new(JointTextTaskTypes.Finishing, text.ReadyBy) { Change = response.Reminders },
+            { LeadFinishes: true } when isDraft => new(WaitingTypes.Signing, text.ReadyBy),
+            _ => null,
+        };
+    }
+
+    /// <summary>A reminder or a correction makes the question a new task, which e-mail then tells of.</summary>
+    private static ResponseStep ForThisRound(
+        ResponseStep step, Consultation text, OrganisationId party, DateTimeOffset now)
+    {
+        var response = text.Response;
+        if (step.Type == WaitingTypes.Signature && response.LeadFinishes)
+        {
+            var earlier = response.Verdicts.FirstOrDefault(it => it.Centre == party);
+            var versionsRead = earlier?.Read.Sum(it => it.Version) ?? 0;
+            step = step with { Change = response.Reminders + versionsRead };
+        }
+
+        var isForNotes = step.Type is WaitingTypes.Signature or JointTextTaskTypes.Finishing or WaitingTypes.Submission;
+        if (isForNotes && text.Profile.NotesDue is { } due && due > now && due < step.Until)
+        {
+            return step with { Until = due };
+        }
+
+        return step;
+    }
+}

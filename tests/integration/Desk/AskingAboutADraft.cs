@@ -1,0 +1,184 @@
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>A lead asks one party about a draft, without scripts.</summary>
+[Collection("desk")]
+public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
+{
+    private const string Draft = "## Kort sagt\n\nVi støtter forslaget.\n\n## Tvang\n\nGunnvor ba om fire uker.";
+    private const string Confirm = "Dette kan stå, gå videre";
+    private const string Finish = "Lag det ferdige svaret";
+    private string leadId = "";
+    private string partyId = "";
+    private string id = "";
+    private Visitor lead = null!;
+    private Visitor party = null!;
+
+    public async Task InitializeAsync()
+    {
+        leadId = await gateway.Centre();
+        partyId = await gateway.Centre();
+        lead = await Visitor.For(gateway, leadId, "leader");
+        party = await Visitor.For(gateway, partyId, "leader");
+    }
+
+    public Task DisposeAsync()
+    {
+        lead.Dispose();
+        party.Dispose();
+        return Task.CompletedTask;
+    }
+
+    [Theory]
+    [InlineData("ny", Finish), InlineData("ny-muntlig", "Lag det ferdige notatet")]
+    [InlineData("ny-kronikk", "Kronikken står på trykk")]
+    public async Task a_renewed_reservation_is_printed_and_a_silent_lead_is_not(string kind, string finish)
+    {
+        await Ask(kind);
+        await Reload();
+        Assert.Null(party.Page.QuerySelector("[name=svar][checked]"));
+        await party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke om tvang."));
+
+        await Correct();
+        Assert.Equal("Gunnvor ba om fireseks uker.", party.Page.QuerySelector(".runs")!.TextContent.Trim());
+        await party.Press("Gi svar");
+        await Reload();
+        await lead.Press(finish);
+
+        var page = await PublicPage();
+        Assert.Matches($"(?s)seks uker.*Forbehold fra {partyId}.*Ikke om tvang.*Signert med forbehold", page);
+        Assert.DoesNotMatch($@"{leadId}\b|sammen", page);
+    }
+
+    [Fact]
+    public async Task finishing_is_refused_after_an_answer_that_the_lead_has_not_seen()
+    {
+        await Ask();
+        await Reload();
+        await party.Follow("Foreslå endring");
+        await party.Press("Foreslå endring", ("tekst-del", $"{Draft} Takk."));
+        await lead.Press("Gi svar", ("svar", "Sign"));
+        Assert.Matches($"(?s)Disse kommer ikke med: {partyId}.*Forslag fra {partyId} er ikke avgjort", lead.Text);
+
+        await party.Press("Gi svar", ("svar", "Dissent"));
+        await lead.Press(Finish);
+
+        Assert.Contains("er endret mens du leste", lead.Text, StringComparison.Ordinal);
+        await lead.Press(Finish);
+        Assert.Matches($@"{partyId}\s+Avstår", await PublicPage());
+        Assert.Matches(
+            @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$", party.Page.QuerySelector(".text section")!.TextContent);
+    }
+
+    [Fact]
+    public async Task a_new_headline_asks_again_and_an_op_ed_names_no_critic()
+    {
+        await Ask("ny-kronikk");
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For skarpt."));
+        await lead.Press("Gi svar", ("svar", "Sign"));
+
+        await lead.Follow("Endre overskrift, avis eller tema");
+        await lead.Press("Lagre", ("tittel", "Gi oss tid"));
+
+        Assert.Null(lead.Page.QuerySelector("[name=sett]"));
+        await lead.Press("Gi svar");
+        await lead.Press("Kronikken står på trykk");
+        Assert.DoesNotMatch($@"{partyId}\b|skarpt", await PublicPage());
+    }
+
+    [Fact]
+    public async Task personal_data_is_confirmed_before_any_party_is_asked_about_it()
+    {
+        await Ask(draft: "Ring 912 34 567.");
+        (await gateway.Operator.Get($"/v1/consultations/{id}/response")).IsStatus(404);
+        await lead.Press("Rett teksten");
+        await lead.Press("Be om svar", ("med", partyId));
+        await lead.Press(Confirm);
+
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", "Ring 912 34 567. Skriv til kari@example.org."));
+        Assert.Equal("kari@example.org", lead.Page.QuerySelectorAll("mark").Single().TextContent);
+        await lead.Press(Confirm);
+
+        await Reload();
+        await party.Follow("Foreslå endring");
+        await party.Press("Foreslå endring", ("tekst-del", "Ring 912 34 567. Skriv til ola@example.org."));
+        await Reload();
+        await lead.Press("Godta");
+        await lead.Press(Confirm);
+        await lead.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Spør per@example.org."));
+        await lead.Press(Confirm);
+        await lead.Press(Finish);
+
+        Assert.Matches("(?s)ola@example.org.*per@example.org", await PublicPage());
+    }
+
+    [Fact]
+    public async Task an_answer_to_a_text_that_was_corrected_meanwhile_is_refused_and_kept()
+    {
+        await Ask();
+        await Reload();
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+
+        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
+
+        Assert.Matches("(?s)Teksten er endret mens du leste.*Noe helt annet.*For kort", party.Text);
+        Assert.Contains($"{partyId}: har ikke svart", party.Text, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("del", "Gunnvor", "Åsmund"), InlineData("ord", "Åsmund", "Gunnvor")]
+    public async Task a_name_in_a_published_text_is_found_and_erased(string part, string name, string kept)
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
+        await Correct();
+        await lead.Press("Gi svar", ("svar", "Sign"));
+        await lead.Press(Finish);
+        Assert.Contains("Tar dissens (gjelder et tidligere utkast)", await PublicPage(), StringComparison.Ordinal);
+        var search = $"/desk/{leadId}/svar?sok={name.ToUpperInvariant()}";
+        await lead.Open(search);
+        await lead.Follow("Ny lov");
+        Assert.Contains("Den ferdige filen blir også slettet.", lead.Text, StringComparison.Ordinal);
+
+        await lead.Press("Slett dette for godt", ("hva", part == "del" ? "del:1" : $"ord:{partyId}"));
+
+        Assert.Matches("(?s)slettet for godt.*Den ferdige filen er slettet", lead.Text);
+        Assert.DoesNotContain(name, await PublicPage(), StringComparison.Ordinal);
+        Assert.Contains(kept, party.Text, StringComparison.Ordinal);
+        (await gateway.Public.Get($"/v1/consultations/{id}/submission/file")).IsStatus(410);
+        var first = await gateway.Operator.Get($"/v1/consultations/{id}/response/sections/1/versions/1");
+        Assert.DoesNotContain(name, first.Text("text"), StringComparison.Ordinal);
+        await lead.Open(search);
+        Assert.Contains("Ingen av tekstene", lead.Text, StringComparison.Ordinal);
+    }
+
+    private async Task Ask(string kind = "ny", string draft = Draft)
+    {
+        await lead.Open($"/desk/{leadId}/svar/{kind}");
+        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Mottakeren"), ("frist", "2099-03-01"));
+        id = lead.Address.Split('?')[0].Split('/')[^1];
+        await lead.Press("Be om svar", ("tekst-del", draft), ("med", partyId));
+    }
+
+    private async Task Correct()
+    {
+        await lead.Follow("Rett teksten");
+        Assert.Contains($"må disse svare på nytt: {partyId}.", lead.Text, StringComparison.Ordinal);
+        await lead.Press("Lagre", ("tekst-del", Draft.Replace("fire", "seks", StringComparison.Ordinal)));
+        await party.Open($"/desk/{partyId}");
+        await party.Follow("Ny lov");
+    }
+
+    private Task Reload() =>
+        Task.WhenAll(lead.Open($"/desk/{leadId}/svar/{id}"), party.Open($"/desk/{partyId}/svar/{id}"));
+
+    private async Task<string> PublicPage()
+    {
+        await party.Open($"/horingssvar/{id}");
+        return party.Text;
+    }
+}

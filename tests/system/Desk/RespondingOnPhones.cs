@@ -1,0 +1,259 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Xml.Linq;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Playwright;
+using NetworkBackend.Consultations;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Site;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>Five centres of a new installation take a pasted draft to the letter. A field counts as one tap.</summary>
+[Trait("Size", "long")]
+public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
+    : IClassFixture<RespondingOnPhones.EmptyServer>
+{
+    private const string Title = "Ny lov om ettervern";
+    private const string Sentence = "Folk trenger et sted å gå når behandlingen er over. ";
+    private const int Width = 390;
+
+    private static readonly string draft =
+        "<p class=MsoNormal>Vi ber om fire uker</p><p class=MsoNormal>Det haster veldig</p>"
+        + "<table><tr><th>År<th>Plasser<tr><td>2027<td>120</table>"
+        + string.Concat(Enumerable.Range(1, 6).Select(it => $"<h1>Tema {it}</h1>{Repeat($"<p>{Repeat(Sentence)}</p>")}"));
+
+    [BrowserFact]
+    public async Task the_letter_and_the_page_are_true_for_each_of_five_centres()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] });
+        var lead = await Centre(browser, "Fyret");
+        var suggesting = await Centre(browser, "Brygga");
+        var reserving = await Centre(browser, "Varden");
+        var critic = await Centre(browser, "Naustet", hasScripts: false);
+        var silent = await Centre(browser, "Tunet");
+
+        await Ask(lead);
+        var id = new Uri(lead.Page.Url).Segments[^1];
+        await lead.Answer("Ja");
+        var tapsToAsk = lead.Taps;
+        await Suggest(suggesting, lead);
+        await suggesting.OpenTask();
+        await suggesting.Answer("Ja");
+        Assert.Equal(3, suggesting.Taps);
+        await reserving.OpenTask();
+        await reserving.Examine();
+        await reserving.Answer("Ja, med et forbehold", "Tallet er for lavt.");
+        await critic.OpenTask();
+        await critic.Answer("Nei", "Loven bør trekkes.");
+
+        await Pass(id, hours: 4);
+        await Correct(lead);
+        await AnswerAgainByKeyboard(reserving);
+        await Pass(id, hours: 4);
+        await silent.Page.GotoAsync(silent.Home);
+        Assert.DoesNotContain(Title, await silent.Text(), StringComparison.Ordinal);
+        await suggesting.Page.ReloadAsync();
+        await suggesting.Press("Gi svar");
+
+        await Finish(lead);
+        Assert.Equal(12, tapsToAsk + lead.Taps);
+        var letter = await WordFile(lead);
+        await silent.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{id}");
+        await silent.Examine();
+        Assert.All([letter, await silent.Text()], IsTrueForEach);
+        await lead.Page.GotoAsync(lead.Home);
+        Assert.Contains("Svaret er ferdig. Send det", await lead.Text(), StringComparison.Ordinal);
+    }
+
+    private static void IsTrueForEach(string text)
+    {
+        Assert.Matches(@"(?s)fire måneder.*Det haster mye.*2027\s*120.*Tema 6", text);
+        Assert.Matches(@"(?s)Fyret\s*Signerer\s*\d.*Brygga\s*Signerer\s*\d.*Varden\s*Signerer med forbehold", text);
+        Assert.Matches(@"(?s)Tallet er for lavt.*Naustet.*gjelder et tidligere utkast.*Loven bør trekkes", text);
+        Assert.DoesNotContain("Tunet", text, StringComparison.Ordinal);
+    }
+
+    private async Task Ask(Phone lead)
+    {
+        var today = NorwegianDates.Local(server.Clock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        await lead.Tap(lead.Page.Locator("nav summary").First);
+        await lead.Follow("Felles tekster");
+        await lead.Follow("Ny høring");
+        await Assertions.Expect(lead.Page.Locator("[name=tittel]")).ToBeFocusedAsync();
+        await lead.Page.Keyboard.InsertTextAsync(Title);
+        await lead.Fill("fra", "Departementet");
+        await lead.Fill("frist", today);
+        await lead.Press("Lagre");
+        await lead.Examine();
+        await lead.Tap(lead.Editor);
+        await lead.Page.EvaluateAsync(
+            "html => navigator.clipboard.write("
+            + "[new ClipboardItem({ 'text/html': new Blob([html], { type: 'text/html' }) })])",
+            draft);
+        await lead.Page.Keyboard.PressAsync("Control+V");
+        await lead.Editor.GetByText("Tema 6").WaitForAsync();
+        await lead.Press("Be om svar");
+        Assert.Equal(150, (await lead.Text()).AsSpan().Count(Sentence.Trim()));
+    }
+
+    private static async Task Suggest(Phone party, Phone lead)
+    {
+        await party.OpenTask();
+        await party.Follow("Foreslå endring");
+        await party.ReplaceLastWord("Det haster veldig", "mye");
+        await party.Press("Foreslå endring");
+        await lead.OpenTask();
+        Assert.Equal("Det haster veldigmye", (await lead.Page.InnerTextAsync(".runs")).Trim());
+        await lead.Examine();
+        await lead.Press("Godta");
+    }
+
+    private static async Task Correct(Phone lead)
+    {
+        await lead.OpenTask();
+        await lead.Follow("Rett teksten");
+        Assert.Contains("svare på nytt: Brygga, Naustet og Varden", await lead.Text(), StringComparison.Ordinal);
+        await lead.ReplaceLastWord("Vi ber om fire uker", "måneder");
+        await lead.Examine();
+        await lead.Press("Lagre");
+        Assert.Equal(4, lead.Taps);
+        await lead.Press("Gi svar");
+    }
+
+    private static async Task AnswerAgainByKeyboard(Phone party)
+    {
+        await party.OpenTask();
+        await party.Examine();
+        const string Focused = "document.activeElement.textContent";
+        for (var stops = 0; await party.Page.EvaluateAsync<string>(Focused) != "Gi svar"; stops++)
+        {
+            Assert.InRange(stops, 0, 30);
+            await party.Page.Keyboard.PressAsync("Tab");
+        }
+
+        await party.Page.Keyboard.PressAsync("Enter");
+        await party.Page.GetByText("Svaret er gitt.").WaitForAsync();
+    }
+
+    private static async Task Finish(Phone lead)
+    {
+        await lead.OpenTask();
+        Assert.Contains("Disse kommer ikke med: Tunet.", await lead.Text(), StringComparison.Ordinal);
+        await lead.Press("Lag det ferdige svaret");
+        await lead.Examine();
+    }
+
+    private static async Task<string> WordFile(Phone lead)
+    {
+        var download = await lead.Page.RunAndWaitForDownloadAsync(() => lead.Follow("Last ned filen som skal sendes"));
+        await using var file = await ZipFile.OpenReadAsync(await download.PathAsync());
+        await using var document = await file.GetEntry("word/document.xml")!.OpenAsync();
+        return XDocument.Load(document).Root!.Value;
+    }
+
+    private static string Repeat(string text) => string.Concat(Enumerable.Repeat(text, 5));
+
+    private Task Pass(string id, int hours)
+    {
+        server.Clock.Now = server.Clock.Now.AddHours(hours);
+        return server.Services.GetRequiredService<IGrainFactory>().Consultation(new ConsultationId(id)).Act(default);
+    }
+
+    private async Task<Phone> Centre(IBrowser browser, string name, bool hasScripts = true)
+    {
+        var id = name.ToLowerInvariant();
+        var profile = new { kind = "regional", name };
+        (await server.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        var context = await browser.NewContextAsync(new()
+        {
+            Locale = "nb-NO",
+            ViewportSize = new() { Width = Width, Height = 844 },
+            Permissions = ["clipboard-read", "clipboard-write"],
+            JavaScriptEnabled = hasScripts,
+        });
+        var page = await context.NewPageAsync();
+        var site = server.Public.Http.BaseAddress;
+        await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, id, "leader")}");
+        await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Logg inn", Exact = true }));
+        return new(page, $"{site}desk/{id}");
+    }
+
+    /// <summary>Its clock begins at five in the afternoon.</summary>
+    public sealed class EmptyServer : RunningGateway
+    {
+        internal StillClock Clock { get; } =
+            new(NorwegianDates.Midnight(TestClock.Now.Date.AddDays(1)).AddHours(17).ToUniversalTime());
+
+        protected override void Add(IServiceCollection services) => services.AddSingleton<TimeProvider>(Clock);
+    }
+
+    internal sealed class StillClock(DateTimeOffset now) : TimeProvider
+    {
+        public DateTimeOffset Now { get; set; } = now;
+
+        public override DateTimeOffset GetUtcNow() => Now;
+    }
+
+    private sealed record Phone(IPage Page, string Home)
+    {
+        /// <summary>The taps since the first page of the desk.</summary>
+        public int Taps { get; private set; }
+
+        public ILocator Editor => Page.Locator("[contenteditable=true]");
+
+        public Task<string> Text() => Page.InnerTextAsync("main");
+
+        public Task Tap(ILocator target)
+        {
+            Taps++;
+            return SiteInABrowser.Follow(target);
+        }
+
+        public Task Fill(string field, string value)
+        {
+            Taps++;
+            return Page.FillAsync($"[name={field}]", value);
+        }
+
+        public Task Follow(string link) => Tap(Page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }));
+
+        public Task Press(string button) => Tap(Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }));
+
+        /// <summary>Fails unless the text has exactly one task.</summary>
+        public async Task OpenTask()
+        {
+            await Page.GotoAsync(Home);
+            Taps = 0;
+            await Follow(Title);
+        }
+
+        public async Task Answer(string answer, string? words = null)
+        {
+            await Tap(Page.GetByRole(AriaRole.Radio, new() { Name = answer, Exact = true }));
+            if (words is not null)
+            {
+                await Fill("ord", words);
+            }
+
+            await Press("Gi svar");
+        }
+
+        public async Task ReplaceLastWord(string paragraph, string word)
+        {
+            await Tap(Editor.GetByText(paragraph));
+            await Page.Keyboard.PressAsync("End");
+            await Page.Keyboard.PressAsync("Control+Shift+ArrowLeft");
+            await Page.Keyboard.TypeAsync(word);
+        }
+
+        public async Task Examine()
+        {
+            Assert.Empty(await Axe.Violations(Page));
+            Assert.Equal(Width, await Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        }
+    }
+}

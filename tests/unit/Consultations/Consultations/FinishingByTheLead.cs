@@ -1,0 +1,110 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Waiting;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class FinishingByTheLead
+{
+    private static readonly Consultation asked = Asked(new(1, [], IfMissed.SubmitForSigners));
+    private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
+
+    [Fact]
+    public void each_reminder_is_a_new_task_for_the_silent_only()
+    {
+        var text = asked.Signed(Varres);
+        List<ResponseStep> tasks = [];
+        foreach (var days in new[] { 8, 7, 2, 1 })
+        {
+            text = text.After(text.Due(Deadline.AddDays(-days)));
+            tasks.Add(TasksOf(Bikuben, text).Single());
+            Assert.Empty(TasksOf(Varres, text));
+        }
+
+        Assert.Distinct(tasks.Select(it => it.Change));
+        Assert.All(tasks, it => Assert.Equal((WaitingTypes.Signature, Deadline), (it.Type, it.Until)));
+    }
+
+    [Fact]
+    public void the_deadline_closes_the_hearing_and_leaves_only_the_leads_task()
+    {
+        var late = asked.After(asked.Due(dayAfter));
+
+        Assert.Equal((ConsultationState.Closed, null), (late.State, late.NextDue));
+        Assert.Empty(TasksOf(Varres, late));
+        Assert.Equal(JointTextTaskTypes.Finishing, TasksOf(Kbt, late).Single().Type);
+        Assert.Empty(TasksOf(Kbt, late.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))));
+    }
+
+    [Theory]
+    [InlineData(Verdict.Sign, null, false), InlineData(Verdict.SignExcept, "Ikke alt.", false)]
+    [InlineData(Verdict.Dissent, "Nei.", true), InlineData(Verdict.Abstain, null, true)]
+    public void a_correction_asks_again_and_leaves_only_a_no_named(Verdict verdict, string? words, bool isNamed)
+    {
+        var ready = asked.After(asked.Judge(asked.Says(Varres, verdict), words)).Signed(Kbt, Bikuben);
+
+        var corrected = ready.After(ready.Write(Kbt, 1, "Vi støtter forslagene."));
+
+        Assert.Equal((ResponseState.Ready, ResponseState.Signing), (ready.Response.State, corrected.Response.State));
+        Assert.NotEqual(TasksOf(Varres, asked).Single().Change, TasksOf(Varres, corrected).Single().Change);
+        Assert.Equal(isNamed, corrected.Response.Named.Any());
+        Assert.Equal("response.not_ready", Word(corrected.Submit()));
+    }
+
+    [Fact]
+    public void a_programs_no_without_hashes_is_current()
+    {
+        var answered = asked.After(asked.Judge(asked.Says(Varres, Verdict.Abstain) with { Read = [] }));
+
+        Assert.DoesNotContain(Varres, answered.Response.Unanswered);
+    }
+
+    [Fact]
+    public void a_party_cannot_correct() => Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
+
+    [Fact]
+    public void a_sign_off_that_a_program_ended_takes_no_correction()
+    {
+        var ended = asked.Signed(Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+
+        Assert.Equal("response.not_drafting", Word(ended.Write(Kbt, 1, "Nei.")));
+    }
+
+    [Fact]
+    public void a_correction_with_personal_data_needs_a_persons_confirmation()
+    {
+        var written = Section(1, "Ring 22 33 44 55.");
+        var finding = written.Findings.Single().Id;
+
+        Assert.Equal("response.findings_open", Correct(Person(Kbt)));
+        Assert.Equal("finding.person_required", Correct(Editor(Kbt), finding));
+        Assert.Equal("yes", Correct(Person(Kbt), finding));
+
+        string Correct(Caller by, params FindingId[] confirmed) =>
+            Word(asked.Response.Write(by, 1, written, notOpen: null, confirmed: confirmed));
+    }
+
+    [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
+    public void a_chosen_quorum_decides_about_too_few_signatures(IfMissed rule, string result) =>
+        Assert.Equal(result, Word(Asked(new(2, [], rule)).Signed(Varres).Submit()));
+
+    [Theory, InlineData(1, "Høringssvar: NOU 2026: 1"), InlineData(2, "Felles høringssvar: NOU 2026: 1")]
+    public void only_several_signers_are_announced_as_joint(int signers, string title)
+    {
+        var signed = asked.Signed(new[] { Varres, Bikuben }[..signers]);
+
+        Assert.Equal(title, SubmissionAnnouncement.Of(signed, signed.Made()).Title);
+    }
+
+    [Fact]
+    public void a_draft_with_a_plan_gives_the_parties_a_task_too() => Assert.All(
+        [Begun, Begun.Frozen()], it => Assert.Equal(JointTextTaskTypes.Reading, TasksOf(Varres, it).Single().Type));
+
+    private static Consultation Asked(Quorum quorum) =>
+        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
+
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
+        [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
+}

@@ -1,0 +1,23 @@
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Web.Desk.Responses;
+
+namespace NetworkBackend.Tests.Desk;
+
+public class ShowingChangedParagraphs
+{
+    private const string Before = "En to.\nTre fire.\nFem seks.\nSju åtte.\n";
+
+    [Theory]
+    [InlineData(Before, "")]
+    [InlineData("En to.\nTre ni.\nFem seks.\nSju åtte.\n", "Tre ni.\n")]
+    [InlineData("Null to.\nTre fire.\nFem seks.\nSju ni.\n", "Null to.\n[…]\nSju ni.\n")]
+    [InlineData("En to.\nTre fire. Fem seks.\nSju åtte.\n", "Tre fire. Fem seks.\n")]
+    [InlineData("En to.\nTre\nfire.\nFem seks.\nSju åtte.\n", "Tre\nfire.\n")]
+    public void unchanged_paragraphs_are_left_out(string after, string shown)
+    {
+        var runs = ChangedParagraphs.Of(Difference.Runs(Before, after));
+
+        Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
+    }
+}

@@ -1,0 +1,37 @@
+using System.Collections.Immutable;
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Consultations;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.PersonalData;
+using NetworkBackend.Web.Desk.Versions;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>Asks about personal data in a form before the parties of a joint text get to read it.</summary>
+internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
+{
+    public static ImmutableArray<FindingId> ConfirmedIn(DeskRequest request) =>
+    [
+        .. from id in PersonalDataQuestion.ConfirmedIn(request.Form)
+           where FindingId.TryFrom(id, out _)
+           select new FindingId(id),
+    ];
+
+    /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
+    public async Task<DeskResponse?> Ask(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)
+    {
+        var open = found.OrEmpty().ExceptBy(ConfirmedIn(request), it => it.Id).ToArray();
+        if (open is [])
+        {
+            return null;
+        }
+
+        var passages = open.Select(it => new MarkedPassage(it.Part!.Excerpt, [(0, it.Part.Excerpt.Length)], [it.Kind]));
+        var ids = open.Select(it => it.Id.Value);
+        PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], [.. ids]) { IsStep = true };
+        var page = await renderer.Desk<PersonalDataPage>(request.At, question);
+        return page with { Status = StatusCodes.Status422UnprocessableEntity };
+    }
+}

@@ -1,0 +1,20 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Web.Desk.Layout;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>A part of the page of a joint text that has been begun.</summary>
+public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
+{
+    protected ResponseView Response => Model.Response!;
+
+    protected string Here => $"{At.Home}/svar/{Model.Hearing.Id}";
+
+    protected bool IsLead => At.By.MayEditFor(Response.Lead);
+
+    protected bool MayDiscuss => At.MayEdit && Response.TakesComments;
+
+    protected bool IsOpEd => Response.Kind == JointTextKind.OpEd;
+
+    private protected KindWords KindWords => Words.For(Response.Kind);
+}

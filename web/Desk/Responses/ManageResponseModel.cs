@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Web.Desk.Networks;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The model of a consultation with its joint text, for the parties.</summary>
+/// <param name="Hearing">The consultation.</param>
+/// <param name="Response">The text; null if there is none that the caller may see.</param>
+public sealed record ManageResponseModel(ConsultationView Hearing, ResponseView? Response)
+{
+    public ImmutableArray<DiscussedSection> Sections { get; init; } = [];
+
+    /// <summary>Open amendments, and the organisation's own rejected ones.</summary>
+    public ImmutableArray<AmendmentShown> Amendments { get; init; } = [];
+
+    /// <summary>The paragraphs that have changed since the organisation answered.</summary>
+    public ImmutableArray<SectionDifference> Changed { get; init; } = [];
+
+    /// <summary>Unconfirmed findings of possible personal data.</summary>
+    public ImmutableArray<FindingView> Findings { get; init; } = [];
+
+    public SubmissionView? Submission { get; init; }
+
+    /// <summary>The numbers of sections where others wait for a reply from the organisation.</summary>
+    public ImmutableArray<int> Unanswered { get; init; } = [];
+
+    /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
+    public ImmutableArray<OrganisationId> Coordinators { get; init; } = [];
+
+    /// <summary>The networks that a text can begin with.</summary>
+    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+
+    /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
+    public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
+
+    /// <summary>The suggested contact person: the caller, at the centre's telephone and e-mail address.</summary>
+    public ResponseContact? Contact { get; init; }
+
+    public IEnumerable<AmendmentView> OpenAmendments =>
+        Amendments.Select(it => it.Amendment).Where(it => it.State == AmendmentState.Open);
+}
+
+/// <summary>A section with its text, and its comments from the oldest.</summary>
+public sealed record DiscussedSection(SectionSummary Section, string Text, ImmutableArray<CommentView> Comments)
+{
+    public bool IsErased => Section.Bytes > 0 && Text.Length == 0;
+}
