@@ -99,6 +99,12 @@ public static class WaitingTypes
     /// <summary>Sign a joint response, or give another verdict.</summary>
     public const string Signature = "response.signature";
 
+    /// <summary>Read the draft of a joint text while it takes comments.</summary>
+    public const string Reading = "response.reading";
+
+    /// <summary>Finish or abandon a joint text that no date ends, although not all have answered in time.</summary>
+    public const string Finishing = "response.finishing";
+
     /// <summary>Write an empty section of a joint response.</summary>
     public const string Section = "response.section";
 
@@ -234,5 +240,6 @@ public static class WaitingTypes
         Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
-        Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost];
+        Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost,
+        Reading, Finishing];
 }

@@ -44,7 +44,7 @@ internal static class ResponseTasks
 
         if (response.IsUnderWay)
         {
-            return [new(JointTextTaskTypes.Finishing, text.ReadyBy) { Change = response.Reminders + 1 }];
+            return [new(WaitingTypes.Finishing, text.ReadyBy) { Change = response.Reminders + 1 }];
         }
 
         return steps.RemoveAll(it => it.Type != WaitingTypes.Sending);
@@ -58,12 +58,12 @@ internal static class ResponseTasks
         if (party != response.Lead)
         {
             var isWanted = isDraft && now <= text.Plan.CommentStop && response.Unanswered.Contains(party);
-            return isWanted ? new(JointTextTaskTypes.Reading, text.Milestones.CommentStop, By: response.Lead) : null;
+            return isWanted ? new(WaitingTypes.Reading, text.Milestones.CommentStop, By: response.Lead) : null;
         }
 
         return response switch
         {
-            { IsAsking: true } => new(JointTextTaskTypes.Finishing, text.ReadyBy) { Change = response.Reminders },
+            { IsAsking: true } => new(WaitingTypes.Finishing, text.ReadyBy) { Change = response.Reminders },
             { LeadFinishes: true } when isDraft => new(WaitingTypes.Signing, text.ReadyBy),
             _ => null,
         };
@@ -81,7 +81,7 @@ internal static class ResponseTasks
             step = step with { Change = response.Reminders + versionsRead };
         }
 
-        var isForNotes = step.Type is WaitingTypes.Signature or JointTextTaskTypes.Finishing or WaitingTypes.Submission;
+        var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission;
         if (isForNotes && text.Profile.NotesDue is { } due && due > now && due < step.Until)
         {
             return step with { Until = due };

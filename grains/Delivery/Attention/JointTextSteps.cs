@@ -48,11 +48,11 @@ internal static class JointTextSteps
             $"Les {text} og svar: ",
             $"Les {text} og svar: ",
             $"Read {text} and answer: "],
-        JointTextTaskTypes.Reading => say[
+        WaitingTypes.Reading => say[
             $"Les utkastet til {text}: ",
             $"Les utkastet til {text}: ",
             $"Read the draft of {text}: "],
-        JointTextTaskTypes.Finishing => say[
+        WaitingTypes.Finishing => say[
             $"Se svarene, og gjør {text} ferdig eller gi opp: ",
             $"Sjå svara, og gjer {text} ferdig eller gi opp: ",
             $"See the answers, and finish {text} or give up: "],

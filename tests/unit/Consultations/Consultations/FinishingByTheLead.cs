@@ -34,7 +34,7 @@ public class FinishingByTheLead
 
         Assert.Equal((ConsultationState.Closed, null), (late.State, late.NextDue));
         Assert.Empty(TasksOf(Varres, late));
-        Assert.Equal(JointTextTaskTypes.Finishing, TasksOf(Kbt, late).Single().Type);
+        Assert.Equal(WaitingTypes.Finishing, TasksOf(Kbt, late).Single().Type);
         Assert.Empty(TasksOf(Kbt, late.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))));
     }
 
@@ -100,7 +100,7 @@ public class FinishingByTheLead
 
     [Fact]
     public void a_draft_with_a_plan_gives_the_parties_a_task_too() => Assert.All(
-        [Begun, Begun.Frozen()], it => Assert.Equal(JointTextTaskTypes.Reading, TasksOf(Varres, it).Single().Type));
+        [Begun, Begun.Frozen()], it => Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type));
 
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
