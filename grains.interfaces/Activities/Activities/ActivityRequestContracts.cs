@@ -158,4 +158,8 @@ public sealed partial record ActivityChange(
     /// <summary>Member organisations to invite to co-organise.</summary>
     [Id(12)]
     public ImmutableArray<OrganisationId> InviteMembers { get; init; } = [];
+
+    /// <summary>True to remove the reason for the last change, unless the same save gives another.</summary>
+    [Id(13)]
+    public bool RemovesReason { get; init; }
 }

@@ -144,6 +144,10 @@ public sealed partial record ActivityView(
     [Id(20)]
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
+    /// <summary>In the first answer to <see cref="IActivityGrain.Save"/>: the participants who are told.</summary>
+    [Id(21)]
+    public ImmutableArray<AffectedParticipant> Told { get; init; } = [];
+
     /// <summary>The partners that the public reads of.</summary>
     public ImmutableArray<ActivityPartner> ShownPartners() =>
         Profile.Partners.RemoveAll(it => Declined.Contains(it.Id));

@@ -115,6 +115,9 @@ public interface IActivityGrain : ITells, IActsWhenDue
     /// <summary>Confirms and publishes the activity without announcing it in an update, now or later.</summary>
     [Alias("confirm-quietly")] Task<Outcome<ActivityView>> ConfirmQuietly(Command command, long? basedOn, CancellationToken cancellation);
 
+    /// <summary>The networks open to the caller: the owner's, and those that a co-organiser coordinates.</summary>
+    [Alias("open-networks")] Task<ImmutableArray<NetworkId>> OpenNetworks(Caller by, CancellationToken cancellation);
+
     /// <summary>Opens registration.</summary>
     [Alias("open")] Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation);
 

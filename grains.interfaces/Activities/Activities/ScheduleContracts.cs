@@ -32,7 +32,12 @@ public sealed partial record ParticipantChanges(int Count, ScheduleAspects Aspec
 /// <param name="Id">The registration.</param>
 /// <param name="Aspects">What differs for them.</param>
 [GenerateSerializer, Immutable, Alias("affected-participant")]
-public sealed partial record AffectedParticipant(RegistrationId Id, ScheduleAspects Aspects);
+public sealed partial record AffectedParticipant(RegistrationId Id, ScheduleAspects Aspects)
+{
+    /// <summary>True if they gave an e-mail address, so that staff can count calls without seeing a name.</summary>
+    [Id(0)]
+    public bool HasEmail { get; init; }
+}
 
 /// <summary>Why organisers should contact a participant.</summary>
 public enum FollowUpKind

@@ -168,7 +168,7 @@ public static class WaitingTypes
     /// <summary>Accept or decline to co-organise an activity.</summary>
     public const string Invitation = "activity.invited";
 
-    /// <summary>See that another organiser has moved or cancelled an activity, or changed its format.</summary>
+    /// <summary>See an activity's new time, place, format, state or title, or that a partner has said no.</summary>
     public const string Reshaped = "activity.reshaped";
 
     /// <summary>Call people who are offered a seat and have not been reached by e-mail.</summary>
@@ -194,6 +194,9 @@ public static class WaitingTypes
 
     /// <summary>Agree or say no to another organisation's activity or offering in the centre's house.</summary>
     public const string NamedHost = "agenda.named_host";
+
+    /// <summary>See that another organisation's item in the centre's house is off, or has moved elsewhere.</summary>
+    public const string HouseNotNeeded = "agenda.house_not_needed";
 
     /// <summary>Publish or delete an imported item.</summary>
     public const string HeldItem = "source.item_held";
@@ -241,5 +244,5 @@ public static class WaitingTypes
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
         Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost,
-        Reading, Finishing];
+        Reading, Finishing, HouseNotNeeded];
 }

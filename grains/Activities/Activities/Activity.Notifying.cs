@@ -35,16 +35,10 @@ internal sealed partial record Activity
     }
 
     /// <summary>Refuses a change of shape that would tell participants, but not why.</summary>
-    public Refusal? LacksReason(
-        Decision<ActivityEvent> decision, string reason, CommandChecks checks, DateTimeOffset now)
+    public static Refusal? LacksReason(ImmutableArray<ActivityEvent> events, string reason)
     {
-        if (reason.Length > 0 || !decision.Events.Any(it => it is ActivityReshaped))
-        {
-            return null;
-        }
-
-        var tells = checks.Apply(this, decision, now).Events.Any(it => it is ParticipantsNotified);
-        return tells ? ActivityRefusals.NoReason : null;
+        var isNeeded = events.Any(it => it is ActivityReshaped) && events.Any(it => it is ParticipantsNotified);
+        return isNeeded && reason.Length == 0 ? ActivityRefusals.NoReason : null;
     }
 
     /// <summary>Follows a change to a house or an offering.</summary>

@@ -121,7 +121,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Answer(Caller by, OrganisationId organisation, bool agrees, Surroundings houses, DateTimeOffset now)
     {
         var hasNoInvitation = ConsentOf(organisation) is null or ConsentState.Withdrawn;
-        if (hasNoInvitation && Mentioned.Any(it => it.Id == organisation))
+        if (hasNoInvitation && Mentions.MayAnswer(organisation, Mentioned))
         {
             return AnswerMention(by, organisation, agrees, now);
         }
@@ -145,7 +145,7 @@ internal sealed partial record Activity
         (Hidden(by) ?? ForEditorsOf(by, organisation)) switch
         {
             { } refusal => refusal,
-            _ when Mentioned.All(it => it.Id != organisation) => ActivityRefusals.NotInvited,
+            _ when !Mentions.MayAnswer(organisation, Mentioned) => ActivityRefusals.NotInvited,
             _ when Mentions.HasAnswered(organisation, agrees) => Decision.AlreadySo,
             _ => new MentionAnswered(organisation, agrees, now),
         };

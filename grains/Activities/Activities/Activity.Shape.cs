@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities.Seating;
 using NetworkBackend.Agendas;
+using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -27,7 +28,7 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> Reshape(
         Caller by, long? basedOn, ShapeChange change, string reasonHash, DateTimeOffset now, Surroundings? surroundings = null)
     {
-        if ((ForOrganisers(by) ?? Stale(basedOn) ?? ShapeChangeFields.All.Check(change)) is { } refused)
+        if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change)) is { } refused)
         {
             return refused;
         }
@@ -53,7 +54,7 @@ internal sealed partial record Activity
         Caller by, long? basedOn, ActivityChange change, ShapeChange shape, string reasonHash, ActivityContext context,
         DateTimeOffset now)
     {
-        if ((ForOrganisers(by) ?? Stale(basedOn) ?? ShapeChangeFields.All.Check(shape)) is { } refusal)
+        if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(shape)) is { } refusal)
         {
             return refusal;
         }
@@ -81,13 +82,15 @@ internal sealed partial record Activity
         if (!reshapes)
         {
             var edited = Change(by, basedOn, change, context, now).Then(FollowAccess);
-            return shape.Reason.Length == 0 ? edited : edited.Then(_ => CorrectReason(reasonHash, now));
+            var keepsReason = shape.Reason.Length == 0 && !change.RemovesReason;
+            return keepsReason ? edited : edited.Then(_ => CorrectReason(reasonHash, now));
         }
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
         return ChangeShape(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
             .Then(events => With(events).ChangeAfterShape(by, change, context, now))
             .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now))
+            .Then(events => change.RemovesReason ? With(events).CorrectReason(reasonHash, now) : Decision.AlreadySo)
             .Then(FollowAccess);
 
         Decision<ActivityEvent> FollowAccess(ImmutableArray<ActivityEvent> events)
@@ -95,6 +98,15 @@ internal sealed partial record Activity
             var isNewAnswer = profile.Access != Facts.Profile.Access && change.Then != ActivityStep.Open;
             return isNewAnswer ? With(events).CloseUnneededRegistration(now) : Decision.AlreadySo;
         }
+    }
+
+    /// <summary>The days of a course follow its start, and must stay within the calendar.</summary>
+    private static Refusal? CheckInput(ShapeChange change)
+    {
+        var ofDays = change.Days.SelectMany(it => new[] { it.Starts, it.Ends });
+        Moment?[] times = [change.Starts, change.Ends, change.AddedDay?.Starts, .. ofDays];
+        var isMistyped = times.Any(it => (it?.Local?.Year ?? it?.Instant?.Year) is < 1000 or > 9000);
+        return isMistyped ? ActivityRefusals.MistypedYear : ShapeChangeFields.All.Check(change);
     }
 
     /// <summary>It stays open for those who have signed up, because seats and offers move only while it is.</summary>

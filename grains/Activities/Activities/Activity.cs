@@ -74,8 +74,11 @@ internal sealed partial record Activity
 
     /// <summary>Its host and its partners, as far as they are not invited. None for a draft.</summary>
     [JsonIgnore]
-    public IEnumerable<NamedOrganisation> Mentioned =>
-        OrganiserList.Mentioned(Format == ActivityFormat.Digital ? null : Facts?.Profile.Location?.Centre, Mentions);
+    public IEnumerable<NamedOrganisation> Mentioned => OrganiserList.Mentioned(House, Mentions);
+
+    /// <summary>The centre whose house it names, unless it is only online.</summary>
+    [JsonIgnore]
+    public OrganisationId? House => Format == ActivityFormat.Digital ? null : Facts?.Profile.Location?.Centre;
 
     public Seats Seats { get; init; } = Seats.None;
     public DateTimeOffset? SharesUntil { get; init; }
@@ -217,7 +220,8 @@ internal sealed partial record Activity
         OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
         MembersInvited it => this with { InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true), Revision = Revision + 1 },
         MemberAnswered it => After(it),
-        OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations) },
+        OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations, it.Change) },
+        OrganisersTold it => this with { Unaware = [.. Unaware.Union(it.Organisers)] },
         MentionAnswered it => After(it),
         ActivityNetworkRemoved it => After(it),
         RemovalSeen => this with { HasUnreadRemoval = false },

@@ -62,6 +62,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
         ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
         RemovalSeen => $"read why the activity {id} was removed from its network",
+        OrganisersTold it => $"told {Actor.And(it.Organisers)} of a change to the activity {id}",
+        OrganisationsNamed { Change: not null } it =>
+            $"told {Actor.And(it.Organisations)} of a change to the activity {id} in its house",
         OrganisationsNamed it => $"named {Actor.And(it.Organisations)} as partner or host of the activity {id}",
         MentionAnswered { Agrees: true } it => $"agreed for {it.Organisation} to be named by the activity {id}",
         MentionAnswered it => $"declined for {it.Organisation} to be named by the activity {id}",

@@ -48,6 +48,7 @@ namespace NetworkBackend.Activities;
 [JsonDerivedType(typeof(ClosingOverruled), "activity.closing_overruled")]
 [JsonDerivedType(typeof(ScheduleLost), "activity.schedule_lost")]
 [JsonDerivedType(typeof(ScheduleConfirmed), "activity.schedule_confirmed")]
+[JsonDerivedType(typeof(OrganisersTold), "activity.organisers_told")]
 [JsonDerivedType(typeof(OrganisationsNamed), "activity.organisations_named")]
 [JsonDerivedType(typeof(MentionAnswered), "activity.mention_answered")]
 internal abstract record ActivityEvent;
@@ -74,7 +75,15 @@ internal sealed record MembersInvited(ImmutableArray<OrganisationId> Members) : 
 internal sealed record MemberAnswered(OrganisationId Member, ConsentState Consent, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>The published activity began to name these as partners or as its host, and they are told.</summary>
-internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organisations) : ActivityEvent;
+internal sealed record OrganisationsNamed(ImmutableArray<OrganisationId> Organisations) : ActivityEvent
+{
+    /// <summary>What has changed for the host, if it was named before.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HostChange? Change { get; init; }
+}
+
+/// <summary>These organisers get the notice of a change: of a new title, or else of a partner's no.</summary>
+internal sealed record OrganisersTold(ImmutableArray<OrganisationId> Organisers, bool HasNewTitle) : ActivityEvent;
 
 /// <summary>A partner or a host agreed to be named, or said no.</summary>
 internal sealed record MentionAnswered(OrganisationId Organisation, bool Agrees, DateTimeOffset At) : ActivityEvent;

@@ -31,11 +31,26 @@ internal sealed partial class ActivityGrain
         return outcome.Refusal;
     }
 
-    /// <summary>The networks in which the owner may begin something.</summary>
-    private async Task<ImmutableArray<NetworkId>> OpenNetworks(CancellationToken cancellation) =>
-        Journal.Durable.State is { Facts: not null } activity
-            ? await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation)
-            : [];
+    public async Task<ImmutableArray<NetworkId>> OpenNetworks(Caller by, CancellationToken cancellation)
+    {
+        ForgetIfUnknown();
+        var activity = Journal.Durable.State;
+        if (activity.Hidden(by) is not null)
+        {
+            return [];
+        }
+
+        var networks = GrainFactory.NetworkQueries;
+        var ofOwner = await networks.OpenTo(activity.Owner, cancellation);
+        if (activity.IsOfMember || by.Organisation is not { } centre || centre == activity.Owner)
+        {
+            return ofOwner;
+        }
+
+        var others = (await networks.OpenTo(centre, cancellation)).RemoveRange(ofOwner);
+        var standings = others.IsEmpty ? [] : await networks.Standings(others, centre, cancellation);
+        return [.. ofOwner, .. standings.Where(it => it.Coordinates).Select(it => it.Id)];
+    }
 
     /// <summary>The hashes of the coordinators' reasons: of one network, or of all.</summary>
     private async Task<List<string>> RemovalReasons(NetworkId? network, CancellationToken cancellation)

@@ -26,7 +26,7 @@ internal sealed partial class ActivityGrain
         }
 
         var preview = Outcome(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
-        return preview with { Affected = AffectedIn(decision.Events) };
+        return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
     }
 
     public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
@@ -44,13 +44,24 @@ internal sealed partial class ActivityGrain
     {
         var surroundings = await CurrentSurroundings(cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var affected = AffectedIn(Journal.Durable.State.Follow(change, surroundings, Clock.Now()).Events);
+        var decision = Journal.Durable.State.Follow(change, surroundings, Clock.Now());
+        var affected = await AffectedIn(decision.Events, cancellation);
         var isHidden = view is { IsUnlisted: true } && !Journal.Durable.State.Organisers.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
     }
 
-    private static ImmutableArray<AffectedParticipant> AffectedIn(ImmutableArray<ActivityEvent> events) =>
-        [.. events.OfType<ParticipantsNotified>().SelectMany(it => it.Registrations, (notice, id) => new AffectedParticipant(id, notice.Aspects))];
+    private async Task<ImmutableArray<AffectedParticipant>> AffectedIn(
+        ImmutableArray<ActivityEvent> events, CancellationToken cancellation)
+    {
+        var notices = events.OfType<ParticipantsNotified>().ToArray();
+        HashSet<RegistrationId> withEmail = notices.Length == 0 ? [] : [.. await followUps.WithEmail(Id, cancellation)];
+        return
+        [
+            .. from notice in notices
+               from id in notice.Registrations
+               select new AffectedParticipant(id, notice.Aspects) { HasEmail = withEmail.Contains(id) },
+        ];
+    }
 
     private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) => (await agenda.Current(cancellation)).Surroundings;
 

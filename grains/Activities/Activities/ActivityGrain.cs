@@ -104,13 +104,16 @@ internal sealed partial class ActivityGrain(
 
         // An empty reason is not stored, so it reads as none.
         var extras = reason.Body.Length == 0 ? AppendExtras.None : AppendExtras.None with { Texts = [reason] };
-        return await RecordEdit(command, change, Decide, extras, cancellation);
+        ImmutableArray<ActivityEvent> recorded = [];
+        var saved = await RecordEdit(command, change, Decide, extras, cancellation);
+        return await saved.Then(async it => it with { Told = await AffectedIn(recorded, cancellation) });
 
         Decision<ActivityEvent> Decide(
             Activity activity, ActivityChange edit, ActivityContext context, CommandChecks checks)
         {
             var decision = activity.Save(command.By, basedOn, edit, shape, reason.Hash, context, Clock.Now());
-            return decision.Unless(activity.LacksReason(decision, reason.Body, checks, Clock.Now()));
+            recorded = checks.Apply(activity, decision, Clock.Now()).Events;
+            return decision.Unless(Activity.LacksReason(recorded, reason.Body));
         }
     }
 
@@ -230,7 +233,7 @@ internal sealed partial class ActivityGrain(
             }
 
             var preview = Outcome(was, was.With(decision.Events), reason.Body, command.By, isDryRun);
-            return preview with { Affected = AffectedIn(decision.Events) };
+            return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
         }
 
         var outcome = await RecordChecked(command, checks, Decide, AppendExtras.None with { Texts = [reason] }, cancellation);
@@ -328,7 +331,7 @@ internal sealed partial class ActivityGrain(
         var activity = Journal.Durable.State;
         OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
-        return new(by, closed, await OpenNetworks(cancellation), await CurrentSurroundings(cancellation));
+        return new(by, closed, await OpenNetworks(by, cancellation), await CurrentSurroundings(cancellation));
     }
 
     private async Task<Outcome<ActivityView>> Shown(Outcome<Versioned<Activity>> outcome, Caller by, CancellationToken cancellation)

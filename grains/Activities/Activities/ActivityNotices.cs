@@ -21,7 +21,10 @@ internal static class ActivityNotices
             MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", it.After.Organisers),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify("activity.declined", it.After.Organisers),
             OrganiserWithdrew or MemberAnswered => Notify("activity.left", it.After.Organisers),
-            OrganisationsNamed named when it.After.IsListed => Notify("activity.named", named.Organisations),
+            OrganisationsNamed { Change: null } named when it.After.IsListed =>
+                Notify("activity.named", named.Organisations),
+            OrganisationsNamed host when it.After.IsListed => Notify("activity.reshaped", host.Organisations),
+            OrganisersTold { HasNewTitle: true } told => Notify("activity.reshaped", told.Organisers),
             MentionAnswered { Agrees: false } answer when it.After.OrganiserList.ConsentOf(answer.Organisation) is null =>
                 Notify("activity.left", it.After.Organisers),
             ActivityConfirmed => Notify("activity.confirmed", it.After.Parties),

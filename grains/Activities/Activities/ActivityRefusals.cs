@@ -104,6 +104,8 @@ internal static class ActivityRefusals
     public static Refusal SeatsOfNothing { get; } = new(
         RefusalKind.Invalid, "shape.seats_of_nothing", "The new format has no seats of that mode. Leave them out.");
     public static Refusal DateToCome { get; } = new(RefusalKind.Invalid, "shape.needs_date", "Give a start time in the future.");
+    public static Refusal MistypedYear { get; } = new(
+        RefusalKind.Invalid, "shape.year", "Check the year. It must be between 1000 and 9000.");
     public static Refusal DateOfNothing { get; } = new(
         RefusalKind.Invalid, "shape.date_of_nothing", "A postponed or cancelled activity has no date. Set the date when you give it a new format.");
 

@@ -64,7 +64,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         {
             Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
             Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
-            Mentions.Step when !state.Mentions.HasAnswered(new(removal.Subject), agrees: false) =>
+            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) =>
                 new MentionAnswered(new(removal.Subject), Agrees: false, context.Now),
             Moved => state.LoseSchedule(context.Now),
             ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, Surroundings.None, context.Now),

@@ -11,7 +11,7 @@ namespace NetworkBackend.Activities;
 /// <summary>What applies to every command of an organiser, judged by its events. Pure.</summary>
 /// <param name="By">The caller.</param>
 /// <param name="Closed">The closed centres among the organisers, and among those that the command names.</param>
-/// <param name="OpenNetworks">The networks in which the owner may begin something.</param>
+/// <param name="OpenNetworks">The networks that the caller may name for the activity.</param>
 /// <param name="Surroundings">The houses and offerings.</param>
 internal sealed record CommandChecks(
     Caller By, ImmutableArray<OrganisationId> Closed, ImmutableArray<NetworkId> OpenNetworks, Surroundings Surroundings)
@@ -30,8 +30,45 @@ internal sealed record CommandChecks(
         decision = decision.UnlessClosed(Closed, activity.Joining);
         decision = activity.WithinNetwork(decision, By, OpenNetworks);
         decision = decision.Then(events => TellNamed(activity, activity.With(events)));
+        decision = decision.Then(events => TellHost(activity, activity.With(events), now));
         decision = WithThanks(activity, decision, now);
-        return activity.WithNotices(decision, By, Surroundings, now, IsPlaceCorrection);
+        decision = activity.WithNotices(decision, By, Surroundings, now, IsPlaceCorrection);
+        return decision.Then(events => TellOrganisers(activity, events));
+    }
+
+    /// <summary>Tells of a new title and of a partner's no, unless a changed schedule tells them anyway.</summary>
+    private Decision<ActivityEvent> TellOrganisers(Activity before, ImmutableArray<ActivityEvent> events)
+    {
+        if (before.Facts is null || events.Any(it => it is ScheduleChanged or ActivityReshaped { Told: not null }))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var title = before.Facts.Profile.Title;
+        var hasNewTitle = events.OfType<ActivityChanged>().Any(it => it.Facts.Profile.Title != title);
+        ImmutableArray<OrganisationId> others = [.. before.NamedOrganisers.Where(it => it != By.Organisation)];
+        if (hasNewTitle && !others.IsEmpty)
+        {
+            return new OrganisersTold(others, HasNewTitle: true);
+        }
+
+        var hasNo = events.Any(it => it is MentionAnswered { Agrees: false });
+        return hasNo ? new OrganisersTold([before.Owner], HasNewTitle: false) : Decision.AlreadySo;
+    }
+
+    /// <summary>A host that is invited or co-organises hears of changes in that role.</summary>
+    private static Decision<ActivityEvent> TellHost(Activity before, Activity after, DateTimeOffset now)
+    {
+        if (!before.IsPublic || before.House is not { } host || after.Parties.Contains(host))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var change = before.Mentions.ChangeFor(host, DaysOf(before), DaysOf(after), hasLeft: after.House != host);
+        return change is null ? Decision.AlreadySo : new OrganisationsNamed([host]) { Change = change };
+
+        ImmutableArray<HostedDay> DaysOf(Activity activity) =>
+            HostedDays.OfActivity(activity.Facts!, activity.Doubts, host, activity.Halt != ActivityHalt.None, now);
     }
 
     private static Decision<ActivityEvent> TellNamed(Activity before, Activity after)

@@ -38,6 +38,12 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         """,
         row => new ParticipantFollowUp(new(row.Text("registration")), row.Value<FollowUpKind>("kind")), cancellation);
 
+    /// <summary>The participants of an activity who gave an e-mail address.</summary>
+    public Task<ImmutableArray<RegistrationId>> WithEmail(ActivityId activity, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT registration FROM registrant WHERE activity = {activity.Value} AND email IS NOT NULL",
+            row => new RegistrationId(row.Text("registration")), cancellation);
+
     /// <summary>The unfinished activities of an organiser that have rows.</summary>
     public Task<ImmutableArray<ActivityId>> Activities(OrganisationId organiser, DateTimeOffset now, CancellationToken cancellation) =>
         readModel.Query(

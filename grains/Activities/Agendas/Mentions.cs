@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -8,6 +9,16 @@ namespace NetworkBackend.Agendas;
 /// <summary>An organisation that an item names without having invited it.</summary>
 internal readonly record struct NamedOrganisation(OrganisationId Id, bool IsHost);
 
+/// <summary>What a host is told after it was first named. Stored in events.</summary>
+internal enum HostChange
+{
+    /// <summary>Days have moved, are cancelled, or take place during a closing.</summary>
+    Days,
+
+    /// <summary>The item has ended, or is somewhere else now.</summary>
+    Left,
+}
+
 /// <summary>What the partners and hosts of an activity or an offering have said to being named. Pure.</summary>
 /// <param name="Unanswered">Those that were told, and have not answered.</param>
 /// <param name="Declined">Those that have said no. That lasts until they agree, whatever the owner edits.</param>
@@ -15,11 +26,23 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
 {
     public const string Table = "mention";
     public const string HostRole = "host";
+    public const string FormerHostRole = "former-host";
 
     /// <summary>The step with which a restore repeats a no.</summary>
     public const string Step = "mention-declined";
 
     public static Mentions None { get; } = new([], []);
+
+    /// <summary>The former hosts that have not yet read that the item has left.</summary>
+    public ImmutableArray<OrganisationId> FormerHosts { get; init; } = [];
+
+    /// <summary>The host that was last told of a change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public OrganisationId? LastTold { get; init; }
+
+    /// <summary>How often hosts were told of a change. It keeps a yes from covering days that nobody saw.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Changes { get; init; }
 
     public static IEnumerable<Removal> Steps(Mentions before, Mentions after) =>
         Removal.OfList(Step, after.Declined, before.Declined);
@@ -29,7 +52,42 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         IEnumerable<NamedOrganisation> before, IEnumerable<NamedOrganisation> after) =>
         [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
-    public Mentions Told(IEnumerable<OrganisationId> named) => this with { Unanswered = [.. Unanswered.Union(named)] };
+    /// <summary>What a host has to hear; null for nothing. After a no, it is asked only about new days.</summary>
+    public HostChange? ChangeFor(
+        OrganisationId host, ImmutableArray<HostedDay> before, ImmutableArray<HostedDay> after, bool hasLeft)
+    {
+        if (!hasLeft && HostedDays.AsksForMore(before, after))
+        {
+            return HostChange.Days;
+        }
+
+        var hasLostDays = HostedDays.AsksForMore(hasLeft ? [] : after, before);
+        if (!hasLostDays || Declined.Contains(host))
+        {
+            return null;
+        }
+
+        return hasLeft ? HostChange.Left : HostChange.Days;
+    }
+
+    /// <summary>Opens their tasks. An earlier answer applies until they give another.</summary>
+    public Mentions Told(ImmutableArray<OrganisationId> named, HostChange? change = null)
+    {
+        var told = this with
+        {
+            Unanswered = [.. Unanswered.Union(named)],
+            FormerHosts = FormerHosts.RemoveRange(named),
+        };
+        return change switch
+        {
+            HostChange.Days => told with { LastTold = named[0], Changes = Changes + 1 },
+            HostChange.Left => told with { FormerHosts = told.FormerHosts.AddRange(named), Changes = Changes + 1 },
+            _ => told,
+        };
+    }
+
+    public bool MayAnswer(OrganisationId organisation, IEnumerable<NamedOrganisation> named) =>
+        FormerHosts.Contains(organisation) || named.Any(it => it.Id == organisation);
 
     public bool HasAnswered(OrganisationId organisation, bool agrees) =>
         StateOf(organisation) == (agrees ? MentionState.Standing : MentionState.Declined);
@@ -37,29 +95,39 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     /// <summary>False for a first yes, of which readers see nothing.</summary>
     public bool IsChangedBy(OrganisationId organisation, bool agrees) => agrees == Declined.Contains(organisation);
 
-    public Mentions Answer(OrganisationId organisation, bool agrees) =>
-        new(Unanswered.Remove(organisation), agrees ? Declined.Remove(organisation) : [.. Declined.Union([organisation])]);
+    public Mentions Answer(OrganisationId organisation, bool agrees) => this with
+    {
+        Unanswered = Unanswered.Remove(organisation),
+        Declined = agrees ? Declined.Remove(organisation) : [.. Declined.Union([organisation])],
+        FormerHosts = FormerHosts.Remove(organisation),
+    };
 
-    /// <summary>Replaces the rows of an item. Of an organisation's two roles, the first counts.</summary>
+    /// <summary>Replaces the rows of an item. Of an organisation's roles, the first counts.</summary>
     public IEnumerable<Statement> Rows(string item, OrganisationId owner, IEnumerable<NamedOrganisation> named)
     {
         yield return Statement.Of($"DELETE FROM mention WHERE item = {item}");
-        foreach (var (id, isHost) in named.DistinctBy(it => it.Id))
+        var roles = FormerHosts.Select(it => (Id: it, Role: FormerHostRole))
+            .Concat(named.Select(it => (it.Id, Role: it.IsHost ? HostRole : "partner")));
+        foreach (var (id, role) in roles.DistinctBy(it => it.Id))
         {
+            long changes = role == FormerHostRole || (role == HostRole && id == LastTold) ? Changes : 0;
+
+            // A new question about the house ends when the house is no longer named.
+            var state = role != HostRole && Declined.Contains(id) ? MentionState.Declined : StateOf(id);
             yield return Statement.Of($"""
-                INSERT INTO mention (item, organisation, owner, role, state)
-                VALUES ({item}, {id.Value}, {owner.Value}, {(isHost ? HostRole : "partner")}, {StateOf(id).Word()})
+                INSERT INTO mention (item, organisation, owner, role, state, changes)
+                VALUES ({item}, {id.Value}, {owner.Value}, {role}, {state.Word()}, {changes})
                 """);
         }
     }
 
     private MentionState StateOf(OrganisationId organisation)
     {
-        if (Declined.Contains(organisation))
+        if (Unanswered.Contains(organisation))
         {
-            return MentionState.Declined;
+            return MentionState.Unanswered;
         }
 
-        return Unanswered.Contains(organisation) ? MentionState.Unanswered : MentionState.Standing;
+        return Declined.Contains(organisation) ? MentionState.Declined : MentionState.Standing;
     }
 }

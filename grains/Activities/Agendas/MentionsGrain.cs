@@ -11,7 +11,7 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Agendas;
 
 [GrainType("mentions"), StatelessWorker, Reentrant]
-internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrain
+internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : Grain, IMentionsGrain
 {
     private const int KeyLength = 20;
 
@@ -37,8 +37,17 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
         ];
     }
 
-    public async Task<Refusal?> Answer(
-        Command command, OrganisationId organisation, string key, bool agrees, CancellationToken cancellation)
+    public Task<Refusal?> Answer(
+        Command command, OrganisationId organisation, string key, bool agrees, CancellationToken cancellation) =>
+        Record(command, organisation, key, agrees, changesSeen: null, cancellation);
+
+    public Task<Refusal?> Agree(
+        Command command, OrganisationId organisation, string key, int changesSeen, CancellationToken cancellation) =>
+        Record(command, organisation, key, agrees: true, changesSeen, cancellation);
+
+    private async Task<Refusal?> Record(
+        Command command, OrganisationId organisation, string key, bool agrees, int? changesSeen,
+        CancellationToken cancellation)
     {
         if (!command.By.MayEditFor(organisation))
         {
@@ -49,6 +58,11 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
         if (all.RemoveAll(it => it.Mention.Key != key) is not [var (item, mention)])
         {
             return null;
+        }
+
+        if (changesSeen is not null && changesSeen != mention.Changes)
+        {
+            return CommonRefusals.Stale(mention.Changes);
         }
 
         if (OfferingId.TryFrom(item, out var offering))
@@ -68,43 +82,88 @@ internal sealed class MentionsGrain(IReadModel readModel) : Grain, IMentionsGrai
         Conditions where = new(("m.organisation =", organisation.Value), ("m.state =", state?.Word()));
         var query = where.Of($"""
             SELECT m.item AS item, m.owner AS owner, m.role AS role, m.state AS state, a.facts AS facts,
-              a.state AS activity_state, a.ends AS ends
+              a.state AS activity_state, a.ends AS ends, m.changes AS changes, a.doubts AS doubts,
+              a.declined AS declined, a.history AS history
             FROM mention m LEFT JOIN activity_row a ON a.id = m.item WHERE {where} ORDER BY m.item
             """);
-        return readModel.Query(query, row => (row.Text("item"), View(row)), cancellation);
+        return readModel.Query(query, row => (row.Text("item"), View(row, organisation)), cancellation);
     }
 
-    private static Mention View(IRow row)
+    private Mention View(IRow row, OrganisationId organisation)
     {
         var item = row.Text("item");
+        var role = row.Text("role");
         Mention mention = new(
             Key: Digest.Of($"mention in {item}", KeyLength),
             Owner: new(row.Text("owner")),
-            IsHost: row.Text("role") == Mentions.HostRole,
-            row.Value<MentionState>("state"));
-        if (row.TextOrNull("facts") is not { } json)
+            IsHost: role is Mentions.HostRole or Mentions.FormerHostRole,
+            row.Value<MentionState>("state"))
+        {
+            HasLeft = role == Mentions.FormerHostRole,
+            Changes = (int)row.Long("changes"),
+        };
+        if (Json<ActivityFacts>(row, "facts") is not { } facts)
         {
             return mention;
         }
 
-        var facts = JournalJson.Read<ActivityFacts>(json);
+        if (!facts.IsUnlisted)
+        {
+            mention = mention with { Title = facts.Profile.Title, Activity = new ActivityId(item) };
+        }
+
+        // A former host learns nothing of the new times.
+        return mention.HasLeft ? mention : WithTimes(mention, row, facts, organisation);
+    }
+
+    private Mention WithTimes(Mention mention, IRow row, ActivityFacts facts, OrganisationId organisation)
+    {
+        var now = clock.GetUtcNow();
         var state = row.Value<ActivityState>("activity_state");
-        mention = mention with
+        var doubts = Json<ActivityDoubts>(row, "doubts") ?? ActivityDoubts.None;
+        var isHalted = state is ActivityState.Cancelled or ActivityState.Postponed;
+        var dropped =
+            from day in Json<CourseHistory>(row, "history")?.Dropped ?? []
+            where day.Ends > now
+            select new HostedDay(day.Starts, day.Ends, IsCancelled: true, IsDespiteClosing: false);
+        var days = HostedDays.OfActivity(facts, doubts, organisation, isHalted, now).Concat(dropped);
+        return mention with
         {
             Starts = facts.Times.Starts,
             Ends = state == ActivityState.Postponed ? null : row.Time("ends"),
             IsCancelled = state == ActivityState.Cancelled,
+            IsPaused = state == ActivityState.Postponed,
+            IsDeclined = Json<OrganisationId[]>(row, "declined")?.Contains(organisation) == true,
+            Days = mention.IsHost ? [.. days.OrderBy(it => it.Starts)] : [],
         };
-        return facts.IsUnlisted
-            ? mention
-            : mention with { Title = facts.Profile.Title, Activity = new ActivityId(item) };
     }
 
+    /// <summary>Of an offering that only members see, the host gets the times, and no text.</summary>
     private async Task<Mention> WithOffering(Mention mention, OfferingId id, CancellationToken cancellation)
     {
-        var offering = (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Value;
-        return offering is { Facts.Texts: [var text, ..] }
-            ? mention with { Title = text.Title, Offering = id }
-            : mention;
+        var grain = GrainFactory.Offering(id);
+        var offering = (await grain.Get(Caller.Public, cancellation)).Value;
+        if (offering is { Facts.Texts: [var text, ..] })
+        {
+            mention = mention with { Title = text.Title, Offering = id };
+        }
+
+        offering ??= (await grain.Get(Caller.System, cancellation)).Value;
+        if (offering is null || (mention.HasLeft && offering.State != OfferingState.Ended))
+        {
+            return mention;
+        }
+
+        var times = offering.Facts.Times;
+        return mention with
+        {
+            Weekly = times with { Exceptions = [] },
+            Days = offering.State == OfferingState.Published ? HostedDays.OfOffering(times, clock.GetUtcNow()) : [],
+            IsPaused = offering.State == OfferingState.Paused,
+            IsDeclined = offering.IsHouseDeclined,
+        };
     }
+
+    private static T? Json<T>(IRow row, string column) where T : class =>
+        row.TextOrNull(column) is { } json ? JournalJson.Read<T>(json) : null;
 }

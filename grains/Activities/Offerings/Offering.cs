@@ -26,7 +26,12 @@ namespace NetworkBackend.Offerings;
 internal abstract record OfferingEvent;
 
 /// <summary>The published offering begins to name another centre's house, and that centre is told.</summary>
-internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent;
+internal sealed record OfferingHostNamed(OrganisationId Centre) : OfferingEvent
+{
+    /// <summary>What has changed for the host, if it was named before.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HostChange? Change { get; init; }
+}
 
 internal sealed record OfferingHostAnswered(OrganisationId Centre, bool Agrees, DateTimeOffset At) : OfferingEvent;
 
@@ -185,7 +190,7 @@ internal sealed partial record Offering
     /// <summary>A host also answers for an offering that only members see.</summary>
     public Decision<OfferingEvent> AnswerAsHost(Caller by, OrganisationId centre, bool agrees, DateTimeOffset now)
     {
-        if (!by.MayEditFor(centre) || Mentioned.All(it => it.Id != centre))
+        if (!by.MayEditFor(centre) || !Mentions.MayAnswer(centre, Mentioned))
         {
             return IsSeenBy(by) ? OfferingRefusals.NotTheHost : OfferingRefusals.NotFound;
         }
@@ -195,17 +200,26 @@ internal sealed partial record Offering
             : new OfferingHostAnswered(centre, agrees, now);
     }
 
-    /// <summary>Tells a centre whose house a decision makes public.</summary>
+    /// <summary>Tells a centre whose house a decision makes public, or uses at other times.</summary>
     public Decision<OfferingEvent> WithNotice(Decision<OfferingEvent> decision)
     {
         var events = decision.Events;
-        if (Mentions.ToTell(Mentioned, With(events).Mentioned) is not [var host])
+        if (!events.Any(it => it is OfferingWritten or OfferingMoved))
         {
             return decision;
         }
 
+        var after = With(events);
+        var named = Mentions.ToTell(Mentioned, after.Mentioned).Select(it => new OfferingHostNamed(it));
+        var changed =
+            from host in Mentioned
+            let hasLeft = !after.Mentioned.Contains(host)
+            let change = Mentions.ChangeFor(host.Id, DaysFrom(after.Changed), after.DaysFrom(after.Changed), hasLeft)
+            where change is not null
+            select new OfferingHostNamed(host.Id) { Change = change };
+
         // The change itself stays last, so that the change log names the resulting version.
-        return decision with { Events = events.Insert(events.Length - 1, new OfferingHostNamed(host)) };
+        return decision with { Events = events.InsertRange(events.Length - 1, named.Concat(changed)) };
     }
 
     /// <summary>Forgets days that differed long ago.</summary>
@@ -221,7 +235,7 @@ internal sealed partial record Offering
         {
             Counts = [.. Counts.Where(one => one.Day != it.Day).Concat(it.People is { } people ? [new(it.Day, people)] : []).OrderBy(one => one.Day)],
         },
-        OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre]) },
+        OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre], it.Change) },
         OfferingHostAnswered it => this with
         {
             Mentions = Mentions.Answer(it.Centre, it.Agrees),
@@ -234,6 +248,9 @@ internal sealed partial record Offering
     };
 
     public Offering With(ImmutableArray<OfferingEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+
+    private ImmutableArray<HostedDay> DaysFrom(DateTimeOffset now) =>
+        State == OfferingState.Published ? HostedDays.OfOffering(Facts!.Times, now) : [];
 
     private Offering WithHistory(Offering after) => after with
     {

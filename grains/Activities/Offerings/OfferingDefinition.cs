@@ -38,6 +38,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         OfferingMoved => $"ended the offering {id}",
         OfferingChecked => $"checked the offering {id}",
         OfferingCounted => $"counted who came to the offering {id}",
+        OfferingHostNamed { Change: not null } it => $"told {it.Centre} of a change to the offering {id} in its house",
         OfferingHostNamed it => $"named the house of {it.Centre} for the offering {id}",
         OfferingHostAnswered { Agrees: true } it => $"agreed for {it.Centre} to house the offering {id}",
         OfferingHostAnswered it => $"declined for {it.Centre} to house the offering {id}",

@@ -36,7 +36,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return removal.Kind switch
         {
             Ended => state.Move(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.HasAnswered(new(removal.Subject), agrees: false) =>
+            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) =>
                 new OfferingHostAnswered(new(removal.Subject), Agrees: false, context.Now),
             Paused => state.Move(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.Parts.Select(it => new NetworkId(it))] }),

@@ -49,6 +49,8 @@ internal static class MailText
         WaitingTypes.NamedPartner =>
             say["Dere står som partner: ", "De står som partnar: ", "You are named as a partner: "],
         WaitingTypes.NamedHost => say["Skal være hos dere: ", "Skal vere hos dykk: ", "Planned at your centre: "],
+        WaitingTypes.HouseNotNeeded =>
+            say["Blir ikke hos dere: ", "Blir ikkje hos dykk: ", "No longer planned at your centre: "],
         WaitingTypes.RingFirst => say["Velg et annet sted: ", "Vel ein annan stad: ", "Choose another place: "],
         _ => "",
     };

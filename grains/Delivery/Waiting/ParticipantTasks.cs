@@ -38,15 +38,29 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
     /// <summary>A partner's name stays on the page, but a house matters only while people are sent to it.</summary>
     private bool NeedsAnswer(Mention mention)
     {
-        var isOver = mention.IsCancelled || mention.Ends <= clock.GetUtcNow();
-        return !mention.IsHost || !isOver;
+        var now = clock.GetUtcNow();
+        return mention switch
+        {
+            { IsHost: false } => true,
+            { Days.IsEmpty: true } when mention.Ends <= now => false,
+            { IsNotice: true } => !mention.IsDeclined,
+            _ => !mention.IsCancelled,
+        };
     }
 
+    private static string TypeOf(Mention mention) => mention switch
+    {
+        { IsNotice: true } => WaitingTypes.HouseNotNeeded,
+        { IsHost: true } => WaitingTypes.NamedHost,
+        _ => WaitingTypes.NamedPartner,
+    };
+
     private static WaitingTask Named(Mention mention) => new(
-        mention.IsHost ? WaitingTypes.NamedHost : WaitingTypes.NamedPartner, mention.Title ?? "Lukket arrangement",
+        TypeOf(mention), mention.Title ?? "Lukket arrangement",
         Activity: mention.Activity, AskedBy: mention.Owner, Offering: mention.Offering)
     {
         Mention = mention.Key,
+        Change = mention.Changes == 0 ? null : mention.Changes,
         EnglishTitle = mention.Title is null ? "Private event" : null,
     };
 

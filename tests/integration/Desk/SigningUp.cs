@@ -142,14 +142,14 @@ public class SigningUp(RunningGateway gateway)
 
         await organiser.Open(path);
         await organiser.Press("Lagre", ("hvor", "nett"));
-        Assert.DoesNotContain("Mister plassen", organiser.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("mister plassen", organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
 
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Anna", "Bjørn", "Cecilie"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
         await organiser.Open(path);
         await organiser.Press("Lagre", ("plasser", "1"));
-        Assert.Contains("Mister plassen, og kommer på venteliste: Anna", organiser.Text, StringComparison.Ordinal);
+        Assert.Contains("mister plassen, og kommer på venteliste: Anna", organiser.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -21,6 +21,7 @@ internal sealed partial class GoldenStory
         using var staff = await AtTheDesk("Tove Nordmann", "editor");
         await staff.Open($"/desk/kbt/aktiviteter/{course}");
         await staff.Press("Det går likevel");
+        await staff.Press("Ja, de har sagt ja");
 
         var cafe = await Send("/v1/offerings", new
         {

@@ -43,7 +43,7 @@ public class EventsInARestore
 
     /// <summary>People enter these again, or the server derives them from what is repeated.</summary>
     private const string Lost = """
-        activity: counted schedule_lost schedule_confirmed organisations_named registration_closed
+        activity: counted schedule_lost schedule_confirmed organisations_named organisers_told registration_closed
         activity: proposed organisers_invited organiser_accepted dates_offered dates_answered confirmed opened
         activity: held reported reason_corrected reshaping_seen seats_planned shares_released registered
         activity: message_sent private_link_shown participants_notified

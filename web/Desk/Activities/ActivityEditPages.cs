@@ -4,6 +4,7 @@ using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
+using NetworkBackend.Web.Desk.Closings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Networks;
@@ -39,7 +40,10 @@ internal sealed class ActivityEditPages(
     IGrainFactory grains, PageRenderer renderer, FormEditor editor, ActivityWriter writer) : IDeskSection
 {
     private static readonly ImmutableArray<string> buttons =
-        [ActivityForm.Publish, ActivityForm.Cancel, ActivityForm.Postpone, ActivityForm.Resume, "apne", "bekreft"];
+    [
+        ActivityForm.Publish, ActivityForm.Cancel, ActivityForm.Postpone, ActivityForm.Resume, PendingStep.OnlySave,
+        "apne", "bekreft",
+    ];
 
     public ImmutableArray<DeskPage> Pages =>
     [
@@ -60,9 +64,11 @@ internal sealed class ActivityEditPages(
             { Buttons = ["gjor"] },
     ];
 
-    private DeskHandler Show => renderer.Shows<PlanningPage, ActivityFormModel>(Load);
+    private DeskHandler Show => (request, cancellation) =>
+        renderer.Shows<PlanningPage, ActivityFormModel>(Load)(SaveResult.Describe(request), cancellation);
 
-    private DeskHandler Save => editor.Saves<PlanningPage, ActivityFormModel>(Load, writer.Write);
+    private DeskHandler Save => (request, cancellation) =>
+        editor.Saves<PlanningPage, ActivityFormModel>(Load, writer.Write)(PendingStep.Continue(request), cancellation);
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
@@ -77,7 +83,10 @@ internal sealed class ActivityEditPages(
     {
         var activity = await Find(request, cancellation);
         var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
-        var networks = await NetworkChoice.Load(request, activity?.Owner ?? request.Organisation, stored, cancellation);
+        var open = activity is null
+            ? await grains.NetworkQueries.OpenTo(request.Organisation, cancellation)
+            : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
+        var networks = await NetworkChoice.Among(request, open, stored, cancellation);
         if (activity is null && request.Values.ContainsKey("id"))
         {
             return null;
@@ -109,6 +118,11 @@ internal sealed class ActivityEditPages(
     /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
     private async Task<DeskResponse> Move(DeskRequest it, ActivityView activity, CancellationToken cancellation)
     {
+        if (it.Button == "likevel" && await AskAboutHost(it, activity.Id, cancellation) is { } question)
+        {
+            return question;
+        }
+
         var grain = grains.Activity(activity.Id);
         var moved = it.Button switch
         {
@@ -121,6 +135,13 @@ internal sealed class ActivityEditPages(
         };
         await grains.Mailer.LookNow(cancellation);
         return moved.Succeeded ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret") : await Show(it.With(moved.Refusal), cancellation);
+    }
+
+    private async Task<DeskResponse?> AskAboutHost(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    {
+        var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
+        var house = days.LastOrDefault()?.Place.House;
+        return await HostQuestion.Ask(renderer, request, house, $"{request.At.Home}/aktiviteter/{id}");
     }
 
     private Task<DeskResponse> StartAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>

@@ -45,9 +45,9 @@ internal static class ActivityHelp
                     $"Dei som ikkje får e-post, står under **{words.ContactThese}**. Ring, og trykk på **{words.HasBeenTold}**.",
                     $"Those who get no e-mail are under **{words.ContactThese}**. Ring them, and press **{words.HasBeenTold}**."],
                 words[
-                    $"De andre sentrene som arrangerer, ser endringen under **{words.Waiting}**.",
-                    $"Dei andre sentera som arrangerer, ser endringa under **{words.Waiting}**.",
-                    $"The other organising centres see the change under **{words.Waiting}**."]),
+                    $"Andre som arrangerer eller låner ut huset, ser endringen under **{words.Waiting}**.",
+                    $"Andre som arrangerer eller låner ut huset, ser endringa under **{words.Waiting}**.",
+                    $"The other organisers and the host centre see the change under **{words.Waiting}**."]),
             new(words[
                 "Se hvem som kommer, og krysse av i døra",
                 "Sjå kven som kjem, og krysse av i døra",

@@ -9,6 +9,25 @@ internal sealed class ActivityMessages : IDeskMessages
     public ImmutableArray<DeskMessage> Done =>
     [
         new("aktivitet-publisert", "Aktiviteten er publisert.", "Aktiviteten er publisert.", "The activity is published."),
+        new("aktivitet-avlyst", "Avlyst.", "Avlyst.", "Cancelled."),
+        new("aktivitet-utsatt", "Utsatt, uten ny dato.", "Utsett, utan ny dato.", "Postponed, with no new date."),
+        new("aktivitet-flyttet", "Flyttet til ny tid.", "Flytta til ny tid.", "Moved to the new time."),
+        new("dag-avlyst", "Én dag er avlyst.", "Éin dag er avlyst.", "One day is cancelled."),
+        new(
+            "aktivitet-gjenopptatt",
+            "Den blir noe av likevel.",
+            "Han blir noko av likevel.",
+            "It takes place after all."),
+        new(
+            "ikke-arrangor",
+            "Dere har svart nei, og står ikke som arrangør.",
+            "De har svart nei, og står ikkje som arrangør.",
+            "You have said no, and are not shown as an organiser."),
+        new(
+            "ikke-vert",
+            "Dere står ikke som arrangør, og vi ber folk ringe først. Kan de låne huset likevel, sier dere ja her.",
+            "De står ikkje som arrangør, og vi ber folk ringje først. Kan dei låne huset likevel, seier de ja her.",
+            "You are not an organiser, and we ask people to ring first. To lend your centre anyway, agree here."),
         new(
             "ny-av-denne",
             "Her er den nye. Se over teksten, og publiser den når den er klar.",
@@ -49,6 +68,11 @@ internal sealed class ActivityMessages : IDeskMessages
             "Andre inviterer folk til huset deres",
             "Andre inviterer folk til huset dykkar",
             "Others invite people to your centre"),
+        new(
+            "agenda.house_not_needed",
+            "Dette blir ikke hos dere som planlagt",
+            "Dette blir ikkje hos dykk som planlagt",
+            "This will not be at your centre as planned"),
         new(
             "agenda.unclear",
             "Si hvor det er, og hvem som kan komme",
@@ -256,6 +280,7 @@ internal sealed class ActivityMessages : IDeskMessages
             "Flere enn det har allerede plass. Gjør det med «Endre eller avlys», så ser du først hvem det gjelder.",
             "Fleire enn det har alt plass. Gjer det med «Endre eller avlys», så ser du først kven det gjeld.",
             "More people than that already have seats. Use ‘Change or cancel’ to see first who is affected."),
+        new("shape.year", "Se på årstallet.", "Sjå på årstalet.", "Check the year."),
         new(
             "time.skipped_hour",
             "Den natta blir klokka stilt fram fra 2 til 3, så dette tidspunktet finnes ikke. Skriv en time senere.",

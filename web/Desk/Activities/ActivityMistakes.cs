@@ -82,6 +82,7 @@ internal sealed class ActivityMistakes(TypedActivity typed)
         _ when typed.Stored is { } stored && CourseFields.HasOutdatedInput(Request, stored) => Words.DaysChangedMeanwhile,
         { Course: { } course } => course.Mistake,
         { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
+        { End: null, HasOtherEnd: true, HasOtherStart: false, IsAnnounced: true } => Words.SayWhen,
         { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" => Words.SayWhen,
         _ => null,
     };

@@ -36,7 +36,7 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             var proposal = typed.ToProposal();
             var grain = grains.Activity(request.Made<ActivityId>("act"));
             var saved = proposal.Refusal ?? await grain.Propose(request.Command(), proposal.Value!, cancellation);
-            return saved.Select(it => ToActivity(request, it.Id));
+            return saved.Select(it => SaveResult.Redirect(request, it));
         }
 
         var hasDays = typed.Schedule.IsCourse && !IsHalted(activity);
@@ -80,30 +80,31 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
             return await (await grain.PreviewSave(request.By, change, shape, cancellation)).Then(Ask);
         }
 
-        return await saved.Then(it => AfterSaving(request, it.Id, cancellation));
+        return await saved.Then(it => AfterSaving(request, it, cancellation));
 
         async Task<DeskResponse> Ask(ShapeOutcome outcome)
         {
             var people = await AffectedPeople.Of(request, activity, outcome.Affected, cancellation);
-            var unanswered = request.WithFields(("grunn", default), (ChangeQuestion.Answer, default));
-            ChangePreview model = new(activity, outcome, people, shape.Reason);
+            var unanswered = PendingStep.Unanswered(request);
+            ChangePreview model = new(activity, outcome, people, PendingStep.ReasonIn(request.At) ?? shape.Reason);
             return await renderer.Desk<ChangePreviewPage>(ChangeQuestion.ContextOf(unanswered), model);
         }
     }
 
     /// <summary>Leads to the list of whom to ring, if there is anybody.</summary>
-    private async Task<DeskResponse> AfterSaving(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse> AfterSaving(
+        DeskRequest request, ActivityView saved, CancellationToken cancellation)
     {
-        if (!request.Has(ChangeQuestion.Answer))
+        if (saved.Told.IsEmpty && !request.Has(ChangeQuestion.Answer))
         {
-            return ToActivity(request, id);
+            return SaveResult.Redirect(request, saved);
         }
 
-        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        var followUps = await grains.Activity(id).FollowUps(request.By, mail.IsAvailable, cancellation);
-        return ToActivity(request, id, followUps.Any(it => it.Kind == FollowUpKind.Change) ? "/folk" : "");
-    }
+        var told = await AffectedPeople.Of(request, activity: null, saved.Told, cancellation);
+        var followUps = await grains.Activity(saved.Id).FollowUps(request.By, told.HasMail, cancellation);
 
-    private static DeskResponse ToActivity(DeskRequest request, ActivityId id, string page = "") => DeskResponse.To(
-        $"{request.At.Home}/aktiviteter/{id}{page}", ActivityForm.Publishes(request) ? "aktivitet-publisert" : "lagret");
+        // The list asks an old session to sign in again, which would hide the result.
+        var showsList = followUps.Any(it => it.Kind == FollowUpKind.Change) && !request.By.IsOldSession;
+        return SaveResult.Redirect(request, saved, told, showsList ? "/folk" : "");
+    }
 }

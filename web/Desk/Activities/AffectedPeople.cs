@@ -15,6 +15,11 @@ public sealed record AffectedPeople(
     ActivityView? Activity, ImmutableArray<AffectedParticipant> Affected, ImmutableArray<RegistrationView> Mailed,
     ImmutableArray<RegistrationView> ToRing, bool HasMail)
 {
+    /// <summary>How many get an e-mail, whether or not the caller sees their names.</summary>
+    public int Mails { get; init; }
+
+    public int Calls => Affected.Length - Mails;
+
     internal static async Task<AffectedPeople> Of(
         DeskRequest request, ActivityView? activity, ImmutableArray<AffectedParticipant> affected, CancellationToken cancellation)
     {
@@ -22,8 +27,10 @@ public sealed record AffectedPeople(
         var all = activity is null ? [] : (await grains.Activity(activity.Id).AllRegistrations(request.By, cancellation)).OrEmpty();
         RegistrationView[] people = [.. all.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
-        var undelivered = await grains.Undelivered(people, cancellation);
-        var byMail = people.ToLookup(it => hasMail && it is { Person: null, Details.Email: not null } && !undelivered.ContainsKey(it.Id));
-        return new(activity, affected, [.. byMail[true]], [.. byMail[false]], hasMail);
+        var mailed = affected.Where(it => hasMail && it.HasEmail).Select(it => it.Id).ToHashSet();
+        var undelivered = await grains.Attention.Undelivered([.. mailed], cancellation);
+        mailed.ExceptWith(undelivered.Select(it => it.Registration));
+        var byMail = people.ToLookup(it => mailed.Contains(it.Id));
+        return new(activity, affected, [.. byMail[true]], [.. byMail[false]], hasMail) { Mails = mailed.Count };
     }
 }

@@ -149,7 +149,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             PrivateLink = privateLink,
         };
         door = door with { FollowUps = await grains.Activity(id).FollowUps(it.By, door.HasMail, cancellation) };
-        return await renderer.Desk<AttendanceListPage>(it.At, door);
+        return await renderer.Desk<AttendanceListPage>(SaveResult.Describe(it).At, door);
     }
 
     private static bool IsBetweenDays(ActivityView activity, DateTimeOffset now) =>

@@ -11,11 +11,19 @@ namespace NetworkBackend.Web.Desk.Activities;
 public sealed record ChangePreview(ActivityView Activity, ShapeOutcome Outcome, AffectedPeople People, string Reason)
 {
     /// <summary>The participants who would lose their seats.</summary>
-    public ImmutableArray<RegistrationView> Losing { get; } =
-    [
-        .. from change in Outcome.Consequences
-           where change is { Was: RegistrationState.Registered, State: RegistrationState.Waitlisted }
-           join who in People.Mailed.Concat(People.ToRing) on change.Id equals who.Id
-           select who,
-    ];
+    public ImmutableArray<ShapeConsequence> Losing => [.. Outcome.Consequences.Where(LosesSeat)];
+
+    /// <summary>The same people, as far as the caller may see them just now.</summary>
+    public IEnumerable<RegistrationView> KnownLosing =>
+        Losing.Join(People.Mailed.Concat(People.ToRing), it => it.Id, it => it.Id, (_, who) => who);
+
+    /// <summary>How many of the others have to choose again.</summary>
+    public int Choosing => Outcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
+
+    /// <summary>How many of the rest get each state.</summary>
+    public IEnumerable<KeyValuePair<RegistrationState, int>> OtherStates =>
+        Outcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
+
+    private static bool LosesSeat(ShapeConsequence change) =>
+        change is { Was: not RegistrationState.Waitlisted, State: RegistrationState.Waitlisted };
 }

@@ -47,9 +47,26 @@ internal static class FormatChangeWords
         public string StayAsTheyAre => words[
             "beholder plassen som nå", "beheld plassen som no", "will keep their seat as it is"];
         public string LoseTheirSeats => words[
-            "Mister plassen, og kommer på venteliste:",
-            "Mistar plassen, og kjem på venteliste:",
-            "These lose their seat, and go on the waiting list:"];
+            "mister plassen, og kommer på venteliste",
+            "mistar plassen, og kjem på venteliste",
+            "will lose their seat, and go on the waiting list"];
+        public string NotCancelledYet => words[
+            "Ingenting er avlyst ennå.",
+            "Ingenting er avlyst enno.",
+            "Nothing is cancelled yet."];
+        public string NotPostponedYet => words[
+            "Ingenting er utsatt ennå.",
+            "Ingenting er utsett enno.",
+            "Nothing is postponed yet."];
+        public string NotResumedYet => words[
+            "Du har ikke angret ennå.",
+            "Du har ikkje angra enno.",
+            "Nothing is undone yet."];
+        public string OnlySave => words["Bare lagre endringene", "Berre lagre endringane", "Only save the changes"];
+        public string EarlierTextsAreErased => words[
+            "Det som sto før, er slettet for godt.",
+            "Det som stod før, er sletta for godt.",
+            "The earlier texts are erased for good."];
         public string HaveToChoose => words["må velge på nytt innen", "må velje på nytt innan", "must choose again by"];
         public string IsPostponed => words[
             "Den blir utsatt, uten ny dato ennå",

@@ -74,6 +74,14 @@ internal static class NotifyingWords
             "Ei endring gjekk tapt ved ein teknisk feil. Skriv både tid og stad, også det som er som før.",
             "A change was lost in a technical fault. Enter both the time and the place, even if one is as before."];
 
+        /// <summary>For example "4 får e-post. 2 må ringes."; empty for nobody.</summary>
+        public string MailsAndCalls(int mails, int calls)
+        {
+            var byMail = words[$"{mails} får e-post.", $"{mails} får e-post.", $"{mails} will get an e-mail."];
+            var byPhone = words[$"{calls} må ringes.", $"{calls} må ringjast.", $"{calls} will need a call."];
+            return $"{(mails > 0 ? byMail : "")} {(calls > 0 ? byPhone : "")}".Trim();
+        }
+
         /// <summary>What has changed, e.g. "tid, sted".</summary>
         public string Of(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
     }

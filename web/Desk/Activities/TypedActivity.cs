@@ -139,6 +139,7 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
             IsUnlisted = Request.Text("synlig") == ActivityForm.WithLink,
             Then = Step,
             ErasesEarlier = Request.ErasesEarlier,
+            RemovesReason = stored.Reason is not null && Request.TextOrNull("siste-grunn") is null,
             SignUpUntil = IsChanged("frist") ? SignUpUntil : null,
             RemovesSignUpUntil = SignUpUntil is null,
             IsPlaceCorrection = ChangeQuestion.IsCorrection(Request),

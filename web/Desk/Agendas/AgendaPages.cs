@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
 using NetworkBackend.Offerings;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Desk.Activities;
 using NetworkBackend.Web.Desk.Layout;
@@ -36,7 +37,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         new("offeringsPage", "GET", "/desk/{organisation}/tilbud", Role.Reader, List),
         new("mentionsPage", "GET", "/desk/{organisation}/aktiviteter/andre", Role.Reader, ShowMentions),
         new("answerMention", "POST", "/desk/{organisation}/aktiviteter/andre", Role.Editor, AnswerMention)
-            { ButtonName = "svar", Buttons = ["ja", "nei"] },
+            { ButtonName = "svar", Buttons = ["ja", "nei", "lest"] },
     ];
 
     private async Task<DeskResponse> ShowMentions(DeskRequest request, CancellationToken cancellation)
@@ -48,14 +49,24 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> AnswerMention(DeskRequest request, CancellationToken cancellation)
     {
         var answer = request.Text("svar");
-        if (answer is not ("ja" or "nei"))
+        if (answer is not ("ja" or "nei" or "lest"))
         {
             return DeskResponse.To(request.Path);
         }
 
-        var refusal = await grains.Mentions.Answer(
-            request.Command(), request.Organisation, request.Text("om"), agrees: answer == "ja", cancellation);
-        return refusal is null ? DeskResponse.To(request.Path, answer) : await ShowMentions(request.With(refusal), cancellation);
+        var command = request.Command();
+        var key = request.Text("om");
+        var refusal = answer != "nei" && request.Number("sett") is { } seen
+            ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
+            : await grains.Mentions.Answer(command, request.Organisation, key, agrees: answer != "nei", cancellation);
+        return refusal switch
+        {
+            null when answer == "lest" => DeskResponse.To(request.At.Home),
+            null => DeskResponse.To(request.Path, answer),
+            { Kind: RefusalKind.Stale } =>
+                await ShowMentions(request.With(request.At.Words.ChangedWhileReading), cancellation),
+            _ => await ShowMentions(request.With(refusal), cancellation),
+        };
     }
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)

@@ -23,7 +23,10 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
     private const int MostDays = 366;
 
     /// <summary>True if nothing is planned that the days could affect.</summary>
-    public bool IsEmpty => Dates.IsEmpty && Activities.IsEmpty;
+    public bool IsEmpty => Dates.IsEmpty && Activities.IsEmpty && Borrowers.IsEmpty;
+
+    /// <summary>What others have in the centre's house, each with only its days in this period.</summary>
+    public ImmutableArray<Mention> Borrowers { get; init; } = [];
 
     /// <summary>The path of its page.</summary>
     public static string AddressOf(DeskContext at, DateOnly from, DateOnly until) =>
@@ -36,9 +39,19 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
         var planned = until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays ? []
             : (await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation))
                 .RemoveAll(it => it.Ends <= request.At.Site.Now);
+        var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
+        var borrowers = mentions.Select(it => it with { Days = [.. it.Days.Where(IsWithin)] });
         return new(
             from, until, [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || GoesOn(it)))],
-            [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })]);
+            [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })])
+        {
+            Borrowers = [.. borrowers.Where(it => !it.Days.IsEmpty)],
+        };
+
+        bool IsWithin(HostedDay day) =>
+            !day.IsCancelled && DayOf(day.Starts) <= until && DayOf(day.Ends.AddTicks(-1)) >= first;
+
+        static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(NorwegianDates.Local(time));
     }
 
     internal static bool IsAffected(Occurrence date) => date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
@@ -69,6 +82,12 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         if (request.Has(PersonalDataQuestion.Correct))
         {
             return DeskResponse.To(here);
+        }
+
+        var house = closing.Dates.First(it => it.Offering!.Id == id).Offering!.Facts.Place.Location?.Centre;
+        if (answer == "likevel" && await HostQuestion.Ask(renderer, request, house, here) is { } aboutHost)
+        {
+            return aboutHost;
         }
 
         PlannedChange planned = new(request.Organisation, id, ClosedDays: days, GoesOn: answer == "likevel");

@@ -104,6 +104,12 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return await Show(it.With(it.At.Words.NoSuchTime), cancellation);
         }
 
+        var house = answer == "likevel" ? saved.Facts.Place.Location?.Centre : null;
+        if (await HostQuestion.Ask(renderer, it, house, $"{it.At.Home}/{Path}/{saved.Id}") is { } aboutHost)
+        {
+            return aboutHost;
+        }
+
         var offering = grains.Offering(saved.Id);
         var isOwn = saved.Facts.Times.Exceptions.Any(one => one.Date == day && one.Last == day);
         var goesOn = saved.Facts.Times.Exceptions.Any(one => one.Covers(day) && one.DespiteClosing);
@@ -174,6 +180,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             "pause" => (OfferingState.Paused, "tilbud-pause"),
             "publiser" => (OfferingState.Published, "tilbud-publisert"),
             "avslutt" => (OfferingState.Ended, "tilbud-avsluttet"),
+            _ when it.Button == "slett" => (saved.State, "slettet"),
             _ => (saved.State, "lagret"),
         };
         if (it.Has(PersonalDataQuestion.Correct))

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
+using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
@@ -44,6 +45,9 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
 
     /// <summary>The activities that another organiser has changed.</summary>
     public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } = ImmutableDictionary<ActivityId, ActivityView>.Empty;
+
+    /// <summary>What the organisation is asked about as a partner or a host.</summary>
+    public ImmutableArray<Mention> Mentions { get; init; } = [];
 
     /// <summary>The number of tasks for which the page has no room.</summary>
     public int Further { get; init; }
@@ -106,6 +110,9 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             Accepted = await LinkToAccepted(it, cancellation),
             FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
             Reshaped = await Reshaped(it, shown, cancellation),
+            Mentions = shown.Any(task => task.Mention is not null)
+                ? await grains.Mentions.List(it.By, it.Organisation, MentionState.Unanswered, cancellation)
+                : [],
         });
     }
 
@@ -204,8 +211,17 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         {
             _ when !answer.Succeeded => await List(it.With(answer.Refusal), cancellation),
             "ja" => AfterAccepting(it.At, id.Value),
-            "nei" => DeskResponse.To(it.At.Home, said),
+            "nei" => await AfterLeaving(it.At, answer.Value, cancellation),
             _ => DeskResponse.To(it.At.Home),
         };
+    }
+
+    /// <summary>A host is led to the page where it can lend its house all the same.</summary>
+    private async Task<DeskResponse> AfterLeaving(DeskContext at, ActivityView activity, CancellationToken cancellation)
+    {
+        var doubtful = await grains.AgendaQueries.InDoubt([activity], cancellation);
+        return doubtful.Any(it => it.Cause == OccurrenceCause.HostDeclined && it.Place.House == at.Organisation)
+            ? DeskResponse.To($"{at.Home}/aktiviteter/andre", "ikke-vert")
+            : DeskResponse.To(at.Home, "ikke-arrangor");
     }
 }

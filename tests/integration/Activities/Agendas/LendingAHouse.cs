@@ -61,8 +61,10 @@ public class LendingAHouse(RunningGateway gateway)
         Assert.Contains("Stedet er ikke avklart", visitor.Text, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData("postponed", true), InlineData("cancelled", false)]
-    public async Task is_a_task_unless_the_activity_is_cancelled(string to, bool isTask)
+    [Theory]
+    [InlineData("postponed", "Utsatt"), InlineData("cancelled", "Avlyst")]
+    [InlineData("digital", "ikke lenger være hos dere")]
+    public async Task the_host_reads_once_that_its_house_is_not_needed(string to, string notice)
     {
         var centre = await gateway.Centre();
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
@@ -71,9 +73,95 @@ public class LendingAHouse(RunningGateway gateway)
         (await gateway.Operator.Post($"/v1/activities/{id}/shape", change, ("If-Match", "*"))).IsStatus(200);
 
         using var host = await Visitor.For(gateway, centre);
-        Assert.Equal(isTask, host.Text.Contains(Title, StringComparison.Ordinal));
-        await host.Open($"/desk/{centre}/aktiviteter/andre");
-        Assert.Equal(!isTask, host.Text.Contains("Avlyst", StringComparison.Ordinal));
+        Assert.Contains(notice, host.Text, StringComparison.Ordinal);
+        await host.Press("Greit");
+        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_yes_to_outdated_days_is_refused_and_the_new_days_have_no_title()
+    {
+        var centre = await gateway.Centre();
+        var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
+        using var host = await Visitor.For(gateway, centre, "leader");
+        Assert.Contains("3. mars 2099 kl. 12–14", host.Text, StringComparison.Ordinal);
+        var move = new { to = "physical", starts = "2099-03-08T19:00", reason = $"{Title} flytter" };
+        (await gateway.Operator.Post($"/v1/activities/{id}/shape", move, ("If-Match", "*"))).IsStatus(200);
+
+        await host.Press("Det er i orden");
+
+        Assert.Matches("(?s)endret mens du leste.*8. mars 2099 kl. 19–21", host.Text);
+        var leader = await gateway.KeyFor(centre, "leader");
+        foreach (var path in new[] { $"centres/{centre}/waiting", $"centres/{centre}/notices", "audit?limit=100" })
+        {
+            Assert.DoesNotMatch($"{id}|Kveldskaf", (await leader.Get($"/v1/{path}")).IsStatus(200).Json.ToString());
+        }
+
+        Assert.DoesNotMatch($"{id}|Kveldskaf", host.Page.DocumentElement.OuterHtml);
+        await host.Press("Det er i orden");
+        Assert.Contains("Dere har svart ja", host.Text, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("aktiviteter"), InlineData("tilbud")]
+    public async Task going_on_in_a_closed_house_asks_the_borrower_and_then_the_host(string section)
+    {
+        var owner = await gateway.Centre();
+        var centre = await gateway.Centre();
+        var date = RestartedServer.Day(2);
+        var id = section == "tilbud"
+            ? await Offering(gateway, owner, centre)
+            : await Activity(gateway, owner, centre, listed: true, date);
+        using var host = await Visitor.For(gateway, centre);
+        await host.Press("Det er i orden");
+        var hours = new { visits = "walk-in", times = RestartedServer.Daily, exceptions = new[] { new { date } } };
+        await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"));
+        await host.Open($"/desk/{centre}/apningstider/stengt/{date}/{date}");
+        Assert.Contains(Title, host.Text, StringComparison.Ordinal);
+        using var staff = await Visitor.For(gateway, owner);
+        await staff.Open($"/desk/{owner}/{section}/{id}");
+
+        await staff.Press("Det går likevel");
+        Assert.NotEqual("on", await State());
+        await staff.Press("Ja, de har sagt ja");
+        Assert.Equal("on", await State());
+
+        await host.Open($"/desk/{centre}");
+        Assert.Contains("Går selv om dere har stengt", host.Text, StringComparison.Ordinal);
+        await host.Press("Vi sier nei");
+        Assert.Equal("ring-first", await State());
+
+        async Task<string?> State()
+        {
+            var agenda = await gateway.Public.Get($"/v1/agenda?centre={owner}&from={date}");
+            return agenda.Json.GetProperty("items")[0].GetProperty("state").GetString();
+        }
+    }
+
+    [Fact]
+    public async Task the_host_of_an_offering_hears_of_its_times_and_not_of_its_texts()
+    {
+        var centre = await gateway.Centre();
+        var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
+        using var host = await Visitor.For(gateway, centre);
+        await host.Press("Det er i orden");
+
+        (await gateway.Operator.Patch(path, new { price = "Gratis" }, ("If-Match", "*"))).IsStatus(200);
+        await host.Open($"/desk/{centre}");
+        Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
+
+        var times = new[] { new { days = new[] { "sun" }, starts = "21:00", ends = "23:00" } };
+        await Hears(gateway.Operator.Patch(path, new { times }, ("If-Match", "*")), "Søndager 21–23", "Det er i orden");
+        await Hears(gateway.Operator.Post($"{path}/pause", null, ("If-Match", "*")), "inntil videre", "Greit");
+        await Hears(gateway.Operator.Post($"{path}/publish", null, ("If-Match", "*")), "Nå gjelder", "Det er i orden");
+        await Hears(gateway.Operator.Post($"{path}/end", null, ("If-Match", "*")), "ikke lenger være hos", "Greit");
+
+        async Task Hears(Task<Reply> change, string text, string answer)
+        {
+            (await change).IsStatus(200);
+            await host.Open($"/desk/{centre}");
+            Assert.Contains(text, host.Text, StringComparison.Ordinal);
+            await host.Press(answer);
+        }
     }
 
     [Fact]

@@ -98,6 +98,57 @@ public class NamingPartnersAndHosts
         Assert.Equal(OccurrenceCause.HostDeclined, Cause(backup.After(removals.Repeat(backup, step, new("", Noon)))));
     }
 
+    [Theory]
+    [InlineData("later day", true, true), InlineData("later end", true, true), InlineData("cancelled", true, false)]
+    [InlineData("postponed", true, false), InlineData("online", true, false), InlineData("other house", true, false)]
+    [InlineData("hybrid", false, false), InlineData("title", false, false), InlineData("other room", false, false)]
+    public void a_host_is_told_of_its_days_and_its_answer_stays(string change, bool afterYes, bool afterNo)
+    {
+        foreach (var agrees in new[] { true, false })
+        {
+            var named = Edit(Opened, In(Bikuben));
+            var answered = named.After(Say(named, Bikuben, agrees));
+            var decision = change switch
+            {
+                "later day" => answered.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(4))),
+                "later end" => answered.Reshape(To(ActivityShape.Physical).At(Starts, Ends.AddHours(5))),
+                "cancelled" => answered.Reshape(To(ActivityShape.Cancelled)),
+                "postponed" => answered.Reshape(To(ActivityShape.Postponed)),
+                "online" => answered.Reshape(To(ActivityShape.Digital)),
+                "hybrid" => answered.Reshape(To(ActivityShape.Hybrid)),
+                "other house" => answered.Change(ActivityChange.None with { Profile = In(Sagatun) }),
+                "title" => answered.Change(ActivityChange.None with { Profile = In(Bikuben) with { Title = "Ny" } }),
+                _ => answered.Change(ActivityChange.None with { Profile = In(Bikuben) with { Place = "Stua" } }),
+            };
+
+            var changed = Checked(answered, decision);
+
+            Assert.Equal(agrees ? afterYes : afterNo, changed.Mentions.Unanswered.Contains(Bikuben));
+            Assert.Equal(Cause(answered.After(decision)), Cause(changed));
+            Assert.Empty(changed.After(Say(changed, Bikuben, agrees)).Mentions.Unanswered);
+        }
+    }
+
+    [Fact]
+    public void a_new_title_tells_the_other_organisers_and_a_new_price_nobody()
+    {
+        var retitling = Opened.Change(ActivityChange.None with { Profile = Profile with { Title = "Ny" } });
+        var byKbt = checks with { By = Editor(Kbt) };
+
+        Assert.Equal(Kbt, Assert.Single(Checked(Opened, retitling).Unaware));
+        Assert.Equal(Sagatun, Assert.Single(Opened.After(byKbt.Apply(Opened, retitling, Noon)).Unaware));
+        Assert.Empty(Edit(Opened, Profile with { Price = "50 kroner" }).Unaware);
+    }
+
+    [Fact]
+    public void a_partners_no_tells_the_owner_and_its_yes_nobody()
+    {
+        var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Funder)] });
+
+        Assert.Equal(Sagatun, Assert.Single(Checked(named, Say(named, Bikuben, agrees: false)).Unaware));
+        Assert.Empty(Checked(named, Say(named, Bikuben, agrees: true)).Unaware);
+    }
+
     private static ActivityProfile In(OrganisationId house) => Profile with { Place = "Salen", Location = Location.At(house) };
 
     private static Decision<ActivityEvent> Say(Activity activity, OrganisationId who, bool agrees) =>

@@ -6,6 +6,18 @@ namespace NetworkBackend.Tests.Activities;
 
 public class RefusingAShape
 {
+    [Theory, InlineData(1, 1, 1), InlineData(27, 3, 3), InlineData(9999, 12, 31)]
+    public void a_mistyped_year_is_refused(int year, int month, int day)
+    {
+        Moment time = new(null, new DateTime(year, month, day));
+        DayMove oneDay = new(new(2026, 9, 15), time);
+        var move = To(ActivityShape.Physical);
+
+        Assert.All(
+            [move with { Starts = time }, move with { Ends = time }, move with { Days = [oneDay] }],
+            it => Assert.Equal("shape.year", Word(Confirmed.Reshape(it))));
+    }
+
     [Fact]
     public void is_for_those_who_do_not_arrange_it_or_have_not_read_it()
     {

@@ -1,0 +1,49 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Callers;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities;
+
+[Collection("desk")]
+public class NamingACoOrganisersNetwork(RunningGateway gateway)
+{
+    [Fact]
+    public async Task only_the_coordinator_names_it_and_the_owner_can_still_edit()
+    {
+        var owner = await gateway.Centre();
+        var coordinator = await gateway.Centre();
+        var member = await gateway.Centre();
+        var network = $"n-{coordinator}";
+        var leader = await gateway.KeyFor(coordinator, "leader");
+        var profile = new { kind = "regional", name = network };
+        (await leader.Put($"/v1/networks/{network}", profile, ("If-None-Match", "*"))).IsStatus(201);
+        var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(member));
+        await membership.Invite(new(Caller.System, $"{network}:invite", ""), "member", default);
+        Assert.True((await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default)).Succeeded);
+        var created = await gateway.Operator.Post("/v1/activities", new
+        {
+            owner, organisers = new[] { coordinator, member }, kind = "seminar", title = "Fagdag", format = "physical",
+            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
+        });
+        var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
+        foreach (var step in new[] { $"organisers/{coordinator}/accept", $"organisers/{member}/accept", "confirm" })
+        {
+            (await gateway.Operator.Post($"{path}/{step}", null, ("If-Match", "*"))).IsStatus(200);
+        }
+
+        var ofOwner = await gateway.KeyFor(owner, "editor");
+        foreach (var other in new[] { ofOwner, await gateway.KeyFor(member, "editor") })
+        {
+            (await other.Patch(path, new { network }, ("If-Match", "*"))).IsProblem(403, "network.not_a_member");
+        }
+
+        using var staff = await Visitor.For(gateway, coordinator);
+        await staff.Open($"/desk/{coordinator}/aktiviteter/{created.Text("id")}");
+        Assert.NotNull(staff.Page.QuerySelector($"[name=nettverk][value={network}]"));
+        await staff.Press("Lagre", ("nettverk", network));
+
+        var edited = await ofOwner.Patch(path, new { title = "Samling" }, ("If-Match", "*"));
+        Assert.Equal(network, edited.IsStatus(200).Text("network"));
+    }
+}

@@ -1,0 +1,65 @@
+using Microsoft.AspNetCore.Http;
+using NetworkBackend.Activities;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.OpenDoors;
+
+namespace NetworkBackend.Web.Desk.Activities;
+
+/// <summary>Says what holds after the form of an activity is saved. Its address has only keys and numbers.</summary>
+internal static class SaveResult
+{
+    private const string Mails = "eposter", Calls = "ringes", Erased = "slettet";
+
+    /// <param name="request">The form that was saved.</param>
+    /// <param name="saved">The grain's answer.</param>
+    /// <param name="told">The participants in that answer; null for none.</param>
+    /// <param name="page">The page below the activity's address to go to.</param>
+    public static DeskResponse Redirect(
+        DeskRequest request, ActivityView saved, AffectedPeople? told = null, string page = "")
+    {
+        var query = QueryString.Empty;
+        if (told is not null)
+        {
+            query = query.Add(Mails, $"{told.Mails}").Add(Calls, $"{told.Calls}");
+        }
+
+        if (request.ErasesEarlier)
+        {
+            query = query.Add(Erased, "ja");
+        }
+
+        return DeskResponse.To($"{request.At.Home}/aktiviteter/{saved.Id}{page}{query}", KeyOf(request, saved));
+    }
+
+    /// <summary>Completes the success message of the page that <see cref="Redirect"/> leads to.</summary>
+    public static DeskRequest Describe(DeskRequest request)
+    {
+        if (request.At.Done is not { } done)
+        {
+            return request;
+        }
+
+        var words = request.At.Words;
+        var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
+        string[] sentences = [done, words.MailsAndCalls(Number(Mails), Number(Calls)), erased];
+        return request with { At = request.At with { Done = string.Join(' ', sentences.Where(it => it.Length > 0)) } };
+
+        int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
+    }
+
+    private static string KeyOf(DeskRequest request, ActivityView saved)
+    {
+        var day = HoursForm.Day(request.Line(ScheduleFields.Cancelled));
+        return (saved.State, request.Button) switch
+        {
+            (ActivityState.Cancelled, ActivityForm.Cancel) => "aktivitet-avlyst",
+            (ActivityState.Postponed, ActivityForm.Postpone) => "aktivitet-utsatt",
+            (ActivityState.Cancelled or ActivityState.Postponed, _) => "lagret",
+            (_, ActivityForm.Cancel) when day is not null && !saved.Days.Contains(day.Value) => "dag-avlyst",
+            (_, ActivityForm.Postpone) => "aktivitet-flyttet",
+            (_, ActivityForm.Resume) => "aktivitet-gjenopptatt",
+            _ when ActivityForm.Publishes(request) => "aktivitet-publisert",
+            _ => "lagret",
+        };
+    }
+}
