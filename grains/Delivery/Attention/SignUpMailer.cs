@@ -135,7 +135,7 @@ internal sealed class SignUpMailer(
         {
             var remaining = (await OthersOfMailbox(activity.Id, who, cancellation))
                 .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
-                .FirstOrDefault(it => Contact.IsSamePerson(it.Who.Details!, who.Details!));
+                .FirstOrDefault(it => Contact.Words(it.Who.Details!.Name).SetEquals(Contact.Words(who.Details!.Name)));
             if (remaining is not null)
             {
                 type = SignUpMail.DuplicateEnded;

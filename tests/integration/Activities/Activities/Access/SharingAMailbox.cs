@@ -27,7 +27,8 @@ public class SharingAMailbox(RunningGateway gateway)
     }
 
     [Theory]
-    [InlineData("Kari Hansen", true, true), InlineData("Kari", false, false), InlineData("Ola", true, false)]
+    [InlineData("kari", true, true), InlineData("Kari Anne", true, false)]
+    [InlineData("Kari", false, false), InlineData("Ola", true, false)]
     public async Task is_needed_to_hear_of_the_sign_up_that_remains(string name, bool isShared, bool isMentioned)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
