@@ -48,7 +48,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
         await reader.Press("Yes, we stand behind it");
         await reader.Follow("Lågen");
         await reader.Follow("Sign a joint response.");
-        await reader.Press("Give our answer");
+        await reader.Press("Give our answer", ("svar", "Sign"));
         Assert.Contains("Your answer is recorded.", reader.Text, StringComparison.Ordinal);
 
         await Tests.Waiting.Until(async () =>

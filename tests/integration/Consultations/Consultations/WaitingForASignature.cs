@@ -22,7 +22,7 @@ public class WaitingForASignature
                 it => $"{it.Type} {it.Consultation} {it.Deadline:O}")];
         NewResponse response = new(Kbt, [Kbt, Varres], "nb", new(2, [], IfMissed.DoNotSubmit), false, [new("En", "Vi støtter forslaget.", null)]);
         var there = await InASilo.Begin(silo.Grains, new("con-aaaaaaaaaaaa"), new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero), response);
-        Assert.Empty(await Waiting());
+        Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
 
         await there.BeginSigning(Kbt);
         var stop = InASilo.Done(await there.Get(Reader(Varres), none)).Plan.SignOffStop;
@@ -34,7 +34,7 @@ public class WaitingForASignature
 
         InASilo.Done(await there.Reopen(InASilo.Does(Kbt), "Feil tall", none));
         InASilo.Done(await there.WriteSection(InASilo.Does(Kbt), 1, 1, new("En", "Vi støtter det meste.", null), none));
-        Assert.Empty(await Waiting());
+        Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
         await there.BeginSigning(Kbt);
         Assert.Equal(one, await Waiting());
     }
