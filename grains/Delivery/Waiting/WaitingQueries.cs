@@ -71,15 +71,24 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         var underWay = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
-            WHERE p.centre = {centre.Value} AND p.state <> 'discovered'
-              AND (c.response IN ('drafting', 'frozen', 'signing', 'ready')
-                OR (c.response = 'submitted' AND (p.state = 'open' OR c.changed > {clock.GetUtcNow() - timeToSendLate})))
+            WHERE p.centre = {centre.Value} AND p.state = 'open' AND c.response IN ('drafting', 'frozen', 'signing', 'ready', 'submitted')
             ORDER BY p.deadline, p.consultation LIMIT {(long)AtOnce}
             """,
-            row => (Id: new ConsultationId(row.Text("id")), Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile"))),
-            cancellation);
+            TextOf, cancellation);
+
+        // A lead can finish after the deadline. Only the latest closed texts are read, because they add up for ever.
+        var late = await readModel.Query(
+            $"""
+            SELECT c.id AS id, c.profile AS profile FROM consultation_row c
+            WHERE c.id IN (
+                SELECT p.consultation FROM consultation_party p WHERE p.centre = {centre.Value} AND p.state = 'closed'
+                ORDER BY p.deadline DESC, p.consultation DESC LIMIT {(long)AtOnce})
+              AND (c.response IN ('drafting', 'frozen', 'signing', 'ready')
+                OR (c.response = 'submitted' AND c.changed > {clock.GetUtcNow() - timeToSendLate}))
+            """,
+            TextOf, cancellation);
         List<WaitingTask> tasks = [];
-        foreach (var (id, profile) in underWay)
+        foreach (var (id, profile) in underWay.UnionBy(late, it => it.Id))
         {
             // The owner of a consultation need not take part in the response.
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
@@ -92,6 +101,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         }
 
         return tasks;
+
+        static (ConsultationId Id, ConsultationProfile Profile) TextOf(IRow row) =>
+            (new(row.Text("id")), JournalJson.Read<ConsultationProfile>(row.Text("profile")));
     }
 
     /// <summary>
