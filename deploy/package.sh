@@ -93,6 +93,8 @@ add_manual() {
     -e '/^<!-- In the archive: /,/^<!-- end -->$/{ s/^<!-- In the archive: (.*) -->$/\1/p; d; }'
     # This line is in a code block, where a comment would be shown.
     -e "s|^eval .*deploy/package\.sh --clients.*|packages=/path/to/the/clients version=$2|"
+    # A link to source code becomes its text.
+    -e 's|\[([^]]+)\]\([^)]+\.cs\)|\1|g'
   )
   cp -r "$root/docs" "$root/LICENSE" "$root/SECURITY.md" "$1/"
   printf '# Recovery network backend %s\n\nBegin with [Install](docs/operate/install.md), or with the [contents](docs/README.md) of the manual.\n' "$2" >"$1/README.md"
