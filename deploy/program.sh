@@ -14,7 +14,7 @@ need_sdk() {
 
 # Lists the source files with their checksums. This file also runs on macOS, which has Bash 3.2 and BSD tools.
 sources() {
-  cd "$root" && find api grains grains.interfaces lib silo web docs deploy/demo Directory.*.props global.json .editorconfig BannedSymbols.txt \
+  cd "$root" && find api grains grains.interfaces lib silo web docs deploy/demo Directory.* global.json .editorconfig BannedSymbols.txt \
     \( -name bin -o -name obj -o -path api/data -o -path api/sandbox \) -prune -o -type f -exec cksum {} + | LC_ALL=C sort
 }
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Primitives;
 using NetworkBackend.Offerings;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -22,11 +23,14 @@ internal static class OfferingDates
         var date = (await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, int.MaxValue, cancellation)).Dates
             .FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var (place, text) = (offering.Facts.Place, offering.Facts.Texts.FirstOrDefault());
-        return it.WithFields(
+        (string, StringValues)[] fields =
+        [
             ("tilbud", id.Value), ("tittel", text?.Title), ("om", text?.Body),
             ("fra", Field.Local(date?.Starts)), ("til", Field.Local(date?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
             (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ValueOf(place.Location)),
-            ("adgang", nameof(OfferingAccess.SignUp)));
+            ("adgang", nameof(OfferingAccess.SignUp)),
+        ];
+        return it.WithFields(fields);
     }
 }
