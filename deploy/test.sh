@@ -3,6 +3,7 @@
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/deploy/program.sh"
+. "$root/deploy/cluster/postgres.sh"
 . "$root/deploy/testing/programs.sh"
 . "$root/deploy/testing/building.sh"
 . "$root/deploy/testing/audit.sh"
@@ -13,11 +14,12 @@ usage() {
   cat <<'TEXT'
 bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
 
-  no option  the linter, the unit tests, the API, site and desk over HTTP, storage on SQLite and PostgreSQL, and
-             recovery from kill -9; for every change
+  no option  the linter, the unit tests, the API, site and desk over HTTP, who sees what, e-mail and webhooks, storage
+             and kill -9 on SQLite and PostgreSQL, and a joint update across two silos; for every change
   --rest     the other short tests: sweeps, scenarios with servers of their own, the remaining cases on PostgreSQL,
-             browsers, other programs, the clients, earlier releases, benchmarks, and the audit of dependencies
-  --long     every scenario with new random seeds, and the integration tests on three other days
+             browsers, other programs, the clients, earlier releases, and the audit of dependencies
+  --long     every scenario with new random seeds, the scripts for benchmarks and releases, and the areas that depend
+             on dates on three other days
   --soak     the same with about six times as many repetitions
   --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
              TellingTheOrganisers, TellingTheOrganisers.tells, Activities, or unit/Activities
@@ -42,10 +44,23 @@ done
 need_sdk
 export "${short_lived[@]}"
 
+# Succeeds if a program can run from a folder, as the tests' stand-ins must. Docker mounts /dev/shm with noexec.
+can_execute_in() {
+  local probe code
+  probe=$(mktemp "$1/network-probe.XXXXXX") || return
+  echo '#!/bin/sh' >"$probe"
+  chmod +x "$probe"
+  "$probe"
+  code=$?
+  rm -f "$probe"
+  return "$code"
+} 2>/dev/null
+
 # Temporary files and databases are in memory if there is room: most are deleted within a second.
 make_temporary_folder() {
-  local needed_kb=$1 parent=${TMPDIR:-/tmp}
-  if [ "$(df --output=avail -k /dev/shm 2>/dev/null | tail -n 1)" -gt "$needed_kb" ] 2>/dev/null; then parent=/dev/shm; fi
+  local needed_kb=$1 parent=${TMPDIR:-/tmp} free_kb
+  free_kb=$(df --output=avail -k /dev/shm 2>/dev/null | tail -n 1)
+  if [ "${free_kb:-0}" -gt "$needed_kb" ] && can_execute_in /dev/shm; then parent=/dev/shm; fi
   temporary=$(mktemp -d "$parent/network-tests.XXXXXX")
   chmod 755 "$temporary" # PostgreSQL runs as another user
 }
@@ -56,17 +71,17 @@ usual_filter() {
 }
 
 # The short tests that those filters leave out.
-system_of_rest='Size!=long&Size!=smoke'
-integration_of_rest='Size!=long&(Size=rest|(DisplayName~kind: Postgres&FullyQualifiedName!~.Tests.Storage.))'
+system_of_rest='Size!=long'
+integration_of_rest='Size!=long&(Size=rest|Database=either)'
+
+# The folders of tests/integration with calendars, opening hours or deadlines.
+dated_areas=(Activities Consultations Organisations/OpenDoors Delivery/Attention Demo Desk Site)
 
 run_usual() {
   begin_installing postgresql
-  build_all
+  build_usual
   finish_installing
-
-  # Listing the rows of theories beforehand takes long, and only the filter of the integration tests needs it.
-  start_tests unit unit "$(usual_filter unit)" "xUnit.MaxParallelThreads=$(nproc)" xUnit.PreEnumerateTheories=false
-  start_tests system system "$(usual_filter system)" xUnit.PreEnumerateTheories=false
+  start_tests unit unit "$(usual_filter unit)" "xUnit.MaxParallelThreads=$(nproc)"
   start_tests integration integration "$(usual_filter integration)"
   finish_tests
   echo "== --rest runs the other short tests, and --long the long ones"
@@ -116,9 +131,12 @@ run_system() {
   finish_tests
 }
 
-# Runs the integration tests at their usual size, beginning at an instant: run_on LABEL INSTANT
+# Runs the tests of the dated areas at their usual size, beginning at an instant: run_on LABEL INSTANT
 run_on() {
-  NETWORK_TEST_DAY=$2 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' start_tests "integration $1 (NETWORK_TEST_DAY=$2)" integration 'Size!=long'
+  local area filter
+  filter=$(for area in "${dated_areas[@]}"; do filter_for "integration/$area"; done | paste -sd '|')
+  NETWORK_TEST_DAY=$2 NETWORK_TEST_LONG='' NETWORK_TEST_SOAK='' \
+    start_tests "integration $1 (NETWORK_TEST_DAY=$2)" integration "($filter)&Size!=long"
   finish_tests
 }
 
@@ -130,8 +148,7 @@ run_only() {
   for project in $projects; do build_changed "tests/$project"; done
   if [ -n "${NETWORK_TEST_LONG:-}" ] && [[ $only =~ UpgradingOneByOne|Cluster|system/?$ ]]; then build_previous_release; fi
   for project in $projects; do
-    # Listing the rows of all theories takes longer than most classes do.
-    start_tests "$project" "$project" "$filter" xUnit.PreEnumerateTheories=false
+    start_tests "$project" "$project" "$filter"
     finish_tests
   done
   [ $((passed + failed)) != 0 ] || fail "no test of $only ran: check the name, or add --long for tests that are marked as long"
@@ -140,6 +157,7 @@ run_only() {
 case "$size" in
   long) export NETWORK_TEST_LONG=1; hangs_after=30m ;;
   soak) export NETWORK_TEST_LONG=1 NETWORK_TEST_SOAK=1; hangs_after=60m ;;
+  rest) export NETWORK_TEST_REST=1; hangs_after=10m ;;
   *) hangs_after=10m ;;
 esac
 work=$(mktemp -d)

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# The private PostgreSQL of a cluster, in $home/postgres. Sourced by deploy/cluster.sh.
+# The private PostgreSQL of a cluster, in $home/postgres. Sourced by deploy/cluster.sh, and by the tests to find the programs.
 
 oldest_postgres=15
 
@@ -18,15 +18,22 @@ postgres_candidates() {
   printf '%s\n' /usr/lib/postgresql/*/bin /usr/pgsql-*/bin | sort -rV
 }
 
-# Finds programs that are new enough. Existing data needs the major version that wrote it.
-find_postgres() {
-  local folder major wanted
-  wanted=$(cat "$home/postgres/PG_VERSION" 2>/dev/null || true)
+# Prints the first folder whose programs are new enough, and fails if there is none: usable_postgres [MAJOR VERSION]
+usable_postgres() {
+  local folder major wanted=${1:-}
   while read -r folder; do
     if [ ! -x "$folder/initdb" ] || [ ! -x "$folder/postgres" ]; then continue; fi
     major=$("$folder/postgres" --version | sed -n 's/^[^0-9]*\([0-9][0-9]*\).*/\1/p') || continue
-    if [ "${major:-0}" -ge "$oldest_postgres" ] && [ "${wanted:-$major}" = "$major" ]; then postgres_bin=$folder; return; fi
-  done < <(postgres_candidates)
+    if [ "${major:-0}" -ge "$oldest_postgres" ] && [ "${wanted:-$major}" = "$major" ]; then echo "$folder"; return; fi
+  done <<<"$(postgres_candidates)"
+  return 1
+}
+
+# Existing data needs the major version that wrote it.
+find_postgres() {
+  local wanted
+  wanted=$(cat "$home/postgres/PG_VERSION" 2>/dev/null || true)
+  if postgres_bin=$(usable_postgres "$wanted"); then return; fi
   if [ -n "$wanted" ]; then
     refuse "The database in '$data' needs PostgreSQL $wanted: install it (apt install postgresql-$wanted), or choose another folder with --data."
   fi

@@ -71,38 +71,58 @@ sdk() {
   exit 1
 }
 
+# is_linted PROJECT…
 is_linted() {
   local project
-  [ -e "$inputs/linted" ] || return 1
-  for project in "${all_projects[@]}"; do is_unchanged "$project" || return 1; done
+  for project in "$@"; do
+    grep -qsx "$project" "$inputs/linted" && is_unchanged "$project" || return 1
+  done
 }
 
-# Builds everything with the analyzers, which are the linter.
-build_all() {
-  local project began=$SECONDS
-  if is_linted; then echo "== nothing has changed since the last build"; return; fi
+# Builds with the analyzers, which are the linter: build_with_linter SOLUTION ITS-PROJECT…
+build_with_linter() {
+  local solution=$1 project began=$SECONDS
+  shift
+  if is_linted "$@"; then echo "== nothing has changed since the last build"; return; fi
   echo "== building"
   rm -rf "$inputs"
   mkdir -p "$inputs"
-  for project in "${all_projects[@]}"; do before_building "$project"; done
+  for project in "$@"; do before_building "$project"; done
   package_inputs >"$work/packages"
-  sdk build "$root/NetworkBackend.sln"
-  for project in "${all_projects[@]}"; do after_building "$project"; done
-  mv "$work/packages" "$inputs/packages"
-  touch "$inputs/linted"
+  sdk build "$root/$solution"
+  for project in "$@"; do
+    after_building "$project"
+    cp "$work/packages" "$inputs/${project//\//-}.packages"
+  done
+  printf '%s\n' "$@" >"$inputs/linted"
   echo "== built with the linter in $((SECONDS - began)) s"
+}
+
+build_all() { build_with_linter NetworkBackend.sln "${all_projects[@]}"; }
+
+# Leaves out the system tests, whose browser driver is a large download, and what only they use.
+build_usual() {
+  local projects
+  mapfile -t projects < <(references_of tests/integration)
+  build_with_linter tests/usual.slnf "${projects[@]}" tests/unit tests/integration
+}
+
+# Restores a project and its references, if their packages may have changed: restore_changed tests/unit
+restore_changed() {
+  local stamp="$inputs/${1//\//-}.packages" project
+  if package_inputs | cmp -s - "$stamp" && [ -e "$root/$1/obj/project.assets.json" ]; then return; fi
+  # A new package has to reach every project that depends on the one that names it.
+  for project in $(references_of "$1") "$1"; do rm -f "$inputs/${project//\//-}"; done
+  sdk restore "$root/$1"
+  package_inputs >"$stamp"
 }
 
 # Builds those of a project and its references whose inputs have changed, without the analyzers: build_changed tests/unit
 build_changed() {
   local project
   mkdir -p "$inputs"
-  if ! package_inputs | cmp -s - "$inputs/packages" || [ ! -e "$root/$1/obj/project.assets.json" ]; then
-    # A new package has to reach every project that depends on the one that names it.
-    rm -f "$inputs"/*
-    sdk restore "$root/NetworkBackend.sln"
-    package_inputs >"$inputs/packages"
-  fi
+  restore_changed "$1"
+  if [ "$1" = tests/system ]; then restore_changed tests/bench; fi
   for project in $(references_of "$1" && if [ "$1" = tests/system ]; then echo tests/bench; fi) "$1"; do
     if is_unchanged "$project"; then continue; fi
     echo "== building $project"

@@ -34,18 +34,19 @@ is_language() { [ "$1" = TypeScript ] || [ "$1" = CSharp ]; }
 
 has() {
   case "$1" in
-    postgresql) [ -n "${NETWORK_TEST_POSTGRES:-}" ] || compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null ;;
+    postgresql) [ -n "${NETWORK_TEST_POSTGRES:-}" ] || usable_postgres >/dev/null ;;
     TypeScript | CSharp) [ -e "$work/has-$1" ] ;;
     *) [ -e "${sign_of[$1]}" ] || command -v "${sign_of[$1]}" >/dev/null ;;
   esac
 }
 
 # Installs programs without starting a server: the tests start private ones. Removes nothing that is there, such as another mail server.
-install_packages() {
-  local package
-  if [ ! -e /etc/postgresql-common/createcluster.conf ]; then
-    mkdir -p /etc/postgresql-common
-    echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf
+install_packages() (
+  setting=/etc/postgresql-common/createcluster.d/network-tests.conf
+  if [[ " $* " = *' postgresql '* ]]; then
+    trap 'rm -f "$setting"' EXIT
+    mkdir -p "${setting%/*}"
+    echo 'create_main_cluster = false' >"$setting"
   fi
   case " $* " in *' postfix '*) echo 'postfix postfix/main_mailer_type select No configuration' | debconf-set-selections ;; esac
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends --no-remove -o Dpkg::Options::=--force-confold "$@" || return
@@ -53,7 +54,7 @@ install_packages() {
   for package in "$@"; do
     case "$package" in pgbouncer | caddy | nginx) [ ! -d /run/systemd/system ] || systemctl disable --now "$package" ;; esac
   done
-}
+)
 
 # Installs all missing packages at once, or one by one if that fails. Then come the generators of API clients, which need npm.
 install_missing() {
@@ -86,7 +87,9 @@ finish_installing() {
   for package in "${wanted[@]}"; do
     if has "$package"; then continue; fi
     missing+=" $package"
-    if is_language "$package"; then
+    if [ "$package" = postgresql ]; then
+      continue # its tests are counted in one line
+    elif is_language "$package"; then
       skip "all that needs the tools for $package: bash tests/system/Clients/install.sh $package says why they could not be installed"
     else
       skip "all that needs $package, which is not installed: as root, apt-get install $package"

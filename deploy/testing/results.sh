@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154
 # Runs test projects, and reports what passed, failed and was skipped. Sourced by deploy/test.sh.
 
-passed=0 failed=0 failures='' warnings='' skipped='' runs=0
-running=()
+passed=0 failed=0 failures='' warnings='' skipped='' slowest='' runs=0
+running=() result_files=()
 
 fail() { failed=$((failed + 1)); failures+="== $1"$'\n'; }
 warn() { warnings+="== warning: $1"$'\n'; }
@@ -57,7 +57,7 @@ show_progress() {
 
 # count_tests RESULTS
 count_tests() {
-  local results=$1 label code took these_failed these_passed reason
+  local results=$1 label code took these_failed these_passed
   read -r label <"$results/label"
   read -r code took <"$results/end"
   read -r these_failed these_passed < <(sed -n 's/^\(Passed\|Failed\)! .*Failed: *\([0-9]*\), Passed: *\([0-9]*\),.*/\2 \3/p' "$results/log" |
@@ -72,9 +72,9 @@ count_tests() {
     fail "$label: no test ran"
   fi
   [ -e "$results/results.trx" ] || return 0
-  [ -n "$only" ] || list_slowest "$results/results.trx"
-  while read -r reason; do skip "$reason"; done < <(list_skipped "$results/results.trx")
   mkdir -p "$root/artifacts/results"
+  slowest+="The slowest tests of $label:"$'\n'"$(list_slowest "$results/results.trx")"$'\n'
+  result_files+=("$results/results.trx")
   cp "$results/results.trx" "$root/artifacts/results/$(tr ' ' - <<<"${label%% (*}").trx"
 }
 
@@ -85,11 +85,11 @@ list_slowest() {
     sort -rn | head -n 5 | cut -c1-200
 }
 
-# Counts skipped tests by their reason: list_skipped TRX
+# Counts skipped tests by their reason: list_skipped TRX…
 list_skipped() {
   awk '/<UnitTestResult / { is_skipped = /outcome="NotExecuted"/ }
     is_skipped && sub(/.*<Message>/, "") { sub(/<\/Message>.*/, ""); count[$0]++; is_skipped = 0 }
-    END { for (reason in count) print count[reason] (count[reason] == 1 ? " test" : " tests") ", because " reason }' "$1" | sort
+    END { for (reason in count) print count[reason] (count[reason] == 1 ? " test" : " tests") ", because " reason }' /dev/null "$@" | sort
 }
 
 # Lists failed tests with their message, their servers' warnings and their line, and the running ones if a run was aborted: list_failures RESULTS
@@ -109,12 +109,13 @@ list_failures() {
 # Prints the last lines, and fails if a test did.
 report() {
   local trials="$root/artifacts/trials.txt" line
-  if [ -f "$trials" ]; then
-    # The long tests are also run for their figures, such as the pauses of a failover.
-    if [ -n "${NETWORK_TEST_LONG:-}" ]; then sort -u "$trials" | grep -v 'left out' | sed '1i == trials'; fi
-    echo "== the trials' seeds and figures are in artifacts/trials.txt"
-    while read -r line; do skip "${line/left out, /}"; done < <(sort -u "$trials" | grep 'left out')
+  # The long tests are also run for their figures, such as the pauses of a failover.
+  if [ -f "$trials" ] && [ -n "${NETWORK_TEST_LONG:-}" ]; then sort -u "$trials" | sed '1i == trials'; fi
+  if [ -n "$slowest" ]; then
+    printf '%s' "$slowest" >>"$trials"
+    echo "== seeds, figures and the slowest tests are in artifacts/trials.txt"
   fi
+  while read -r line; do skip "$line"; done < <(list_skipped "${result_files[@]}")
   printf '%s' "$failures" "$warnings" "$skipped"
   echo "$passed passed, $failed failed"
   [ "$failed" = 0 ]

@@ -6,7 +6,6 @@ namespace NetworkBackend.Tests.Access;
 
 /// <summary>Compares what each kind of caller sees with <c>who-sees-what.md</c>.</summary>
 [Collection("site")]
-[Trait("Size", "rest")]
 public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) : IClassFixture<AccessStory>
 {
     private readonly AccessTable table = AccessTable.Read();

@@ -6,7 +6,6 @@ namespace NetworkBackend.Tests.Access;
 
 /// <summary>A key with scopes reads drafts and members' news only with a permission for updates.</summary>
 [Collection("site")]
-[Trait("Size", "rest")]
 public class ReadingUpdatesWithinScopes(RunningGateway gateway)
 {
     private static readonly string[] reading = ["updates.read", "updates.write", "updates.publish"];

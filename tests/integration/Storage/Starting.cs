@@ -2,6 +2,7 @@ using System.Runtime.Versioning;
 using Microsoft.Data.Sqlite;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Running;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
@@ -42,10 +43,7 @@ public class Starting
     [PostgresFact]
     public async Task is_refused_when_the_server_may_lose_commits()
     {
-        if (PostgresServer.Binaries is null)
-        {
-            return; // Only a server of one's own can be told to be unsafe.
-        }
+        Skipping.Unless(PostgresServer.Binaries is not null, PostgresServer.Missing);
 
         foreach (var setting in new[] { "fsync", "full_page_writes" })
         {

@@ -8,7 +8,8 @@ public sealed class LongestFirst : ITestCollectionOrderer
     /// <summary>Names of collections, and parts of the names of classes.</summary>
     private static readonly string[] inOrder =
     [
-        "RunningTheBenchmarks", "InABrowser", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking",
+        "RunningTheBenchmarks", "PublishingAcrossSilos", "KillingTheProcess",
+        "InABrowser", "the scripts", "releases", "gateway", "desk", "site", "sources", "receivers", "walking",
         "TellingByTheSchedule", "TellingSubscribers", "KeepingDeadlines",
         "SendingAnything", "RestoringWhatWasErased", "RestoringErasedTexts", ".Tests.Tour.", ".Tests.Faults.",
         ".Tests.Backups.", ".Tests.Moves.", ".Tests.Start.", ".Tests.Silo.", ".Tests.Storage.", ".Tests.Simulation.",

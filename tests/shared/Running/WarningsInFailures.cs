@@ -3,7 +3,7 @@ using Xunit.Sdk;
 
 namespace NetworkBackend.Tests.Running;
 
-/// <summary>Adds the warnings of a test's servers to the message of its failure.</summary>
+/// <summary>Adds the warnings of a test's servers to the message of its failure, unless the test was skipped.</summary>
 internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warnings) : IMessageBus
 {
     /// <summary>deploy/testing/results.sh looks for this line.</summary>
@@ -17,7 +17,12 @@ internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warning
             ProgressFile.CountTest();
         }
 
-        return bus.QueueMessage(message is ITestFailed failed && warnings.Lines.Count > 0 ? WithWarnings(failed) : message);
+        return bus.QueueMessage(message switch
+        {
+            ITestFailed failed when Skipping.ReasonOf(failed) is { } reason => new TestSkipped(failed.Test, reason),
+            ITestFailed failed when warnings.Lines.Count > 0 => WithWarnings(failed),
+            _ => message,
+        });
     }
 
     public void Dispose()

@@ -15,7 +15,7 @@ public enum DatabaseKind
 
 /// <summary>
 /// Fresh databases for tests: an SQLite file each, and a PostgreSQL database each on the server of <c>NETWORK_TEST_POSTGRES</c> or on
-/// one that this test run starts for itself. Where there is no PostgreSQL, theories have no rows for it.
+/// one that this test run starts for itself. Where there is no PostgreSQL, a test that asks for it is skipped.
 /// The product reaches each as an ordinary role that owns it, as the manual advises.
 /// </summary>
 public static class Databases
@@ -34,23 +34,30 @@ public static class Databases
 
     /// <summary>Those that tests of storage run on: <c>NETWORK_TEST_DATABASE</c> names one of them.</summary>
     public static IEnumerable<DatabaseKind> Kinds =>
-        Enum.GetValues<DatabaseKind>().Where(it => (it == DatabaseKind.Sqlite || HasPostgres) && (Named is null || Named == it));
+        Enum.GetValues<DatabaseKind>().Where(it => Named is null || Named == it);
 
     /// <summary>The same, a row each.</summary>
     public static TheoryData<DatabaseKind> All => [.. Kinds];
 
     /// <summary>
-    /// Those for a test whose subject is not storage: both at full size, and one in the short run. Which one follows from the test's name, so that each
-    /// database has half of them, and the same half in every run.
+    /// Those for a test whose subject is not storage: SQLite in the usual run, PostgreSQL with <c>--rest</c>, and both
+    /// with <c>--long</c>.
     /// </summary>
-    public static IEnumerable<DatabaseKind> ChosenFor(string test)
+    public static IEnumerable<DatabaseKind> OfThisRun
     {
-        DatabaseKind[] kinds = [.. Kinds];
-        return Trials.AreLong || kinds.Length < 2 ? kinds : [kinds[test.Sum(it => it) % kinds.Length]];
+        get
+        {
+            if (Trials.AreLong || Named is not null)
+            {
+                return Kinds;
+            }
+
+            var isRest = Environment.GetEnvironmentVariable("NETWORK_TEST_REST") == "1";
+            return [isRest ? DatabaseKind.Postgres : DatabaseKind.Sqlite];
+        }
     }
 
-    /// <summary>PostgreSQL, if it can be had here.</summary>
-    public static TheoryData<DatabaseKind> OnlyPostgres => HasPostgres ? [DatabaseKind.Postgres] : [];
+    public static TheoryData<DatabaseKind> OnlyPostgres => [DatabaseKind.Postgres];
 
     public static bool HasPostgres => Given is not null || PostgresServer.Binaries is not null;
 

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
+using NetworkBackend.Tests.Running;
+using NetworkBackend.Tests.Start;
 using Npgsql;
 
 namespace NetworkBackend.Tests.Storage;
@@ -7,6 +9,9 @@ namespace NetworkBackend.Tests.Storage;
 /// <summary>A PostgreSQL server in a folder of its own, on loopback and a socket in that folder. It ends when this process ends, however that ends.</summary>
 internal static class PostgresServer
 {
+    /// <summary>Why a test is skipped. All give the same reason, so that one line counts them.</summary>
+    public const string Missing = "PostgreSQL 15 or later was not found (apt-get install postgresql)";
+
     // A shell holds the server and waits on its input, which closes when this process is gone.
     private const string Keeper =
         """
@@ -27,14 +32,11 @@ internal static class PostgresServer
 
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
 
-    /// <summary>The folder of the newest PostgreSQL's programs, or null when there is none.</summary>
-    public static string? Binaries { get; } = Directory.Exists("/usr/lib/postgresql")
-        ? Directory.GetDirectories("/usr/lib/postgresql")
-            .Select(version => Path.Combine(version, "bin"))
-            .Where(bin => File.Exists(Path.Combine(bin, "postgres")) && File.Exists(Path.Combine(bin, "initdb")))
-            .OrderBy(bin => bin, StringComparer.Ordinal)
-            .LastOrDefault()
-        : null;
+    /// <summary>The folder of the programs that deploy/cluster.sh would use, or null when there is none.</summary>
+    public static string? Binaries { get; } = FindBinaries();
+
+    /// <summary>The same for a test that is skipped without them.</summary>
+    public static string RequiredBinaries => Binaries ?? throw new SkippedException(Missing);
 
     /// <summary>Starts one in a folder, which it then owns and removes. With a primary, it is a standby.</summary>
     /// <returns>A connection string.</returns>
@@ -43,7 +45,7 @@ internal static class PostgresServer
         var port = Ports.Take();
         var start = new ProcessStartInfo("/bin/sh", ["-c", Keeper]) { RedirectStandardInput = true };
         start.Environment["folder"] = folder;
-        start.Environment["binaries"] = Binaries ?? throw new InvalidOperationException("there is no PostgreSQL here");
+        start.Environment["binaries"] = RequiredBinaries;
         start.Environment["primary"] = $"{primaryPort}";
         start.Environment["settings"] = settings;
         start.Environment["port"] = port.ToString(CultureInfo.InvariantCulture);
@@ -53,6 +55,20 @@ internal static class PostgresServer
             Timeout = 60 }.ToString();
         await Answers(connection, keeper, folder);
         return connection;
+    }
+
+    private static string? FindBinaries()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        var script = Path.Combine(Repository.Root, "deploy", "cluster", "postgres.sh");
+        ProcessStartInfo start = new("bash", ["-c", ". \"$0\" && usable_postgres", script]);
+        start.RedirectStandardOutput = true;
+        using var search = Process.Start(start)!;
+        return search.StandardOutput.ReadLine();
     }
 
     private static async Task Answers(string connection, Process keeper, string folder)

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 using Collector = NetworkBackend.Tests.Telemetry.Collector;
@@ -23,11 +24,7 @@ public class CuttingOffASilo
     public async Task leaves_one_winner_of_every_revision()
     {
         using var namespaces = Namespaces.Make(3, out var reason);
-        if (namespaces is null)
-        {
-            Trials.Note($"cutting off a silo: left out, {reason}");
-            return;
-        }
+        Skipping.Unless(namespaces is not null, $"no silo can be cut off: {reason}");
 
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();

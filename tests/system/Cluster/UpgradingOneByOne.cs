@@ -5,6 +5,7 @@ using System.Reflection.PortableExecutable;
 using NetworkBackend.Silo.Storage.Schema;
 using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Releases;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Cluster;
@@ -28,16 +29,11 @@ public class UpgradingOneByOne
     [Fact]
     public async Task fails_no_request_and_loses_nothing_there_and_back()
     {
-        if (previous is null)
-        {
-            Trials.Note($"a rolling upgrade: left out, {whyNot}");
-            return;
-        }
+        Skipping.Unless(previous is not null, whyNot);
 
         if (NeedingAStop(previous) is { } script)
         {
-            Trials.Note($"a rolling upgrade: left out, {Version(previous)} stops for {script.Name} (docs/operate/cluster.md)");
-            return;
+            throw new SkippedException($"{Version(previous)} stops for {script.Name} (docs/operate/cluster.md)");
         }
 
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);

@@ -33,4 +33,36 @@ public sealed class CountingTestResults
         Assert.StartsWith($"== faults: {counts} in 12 s\n", output, StringComparison.Ordinal);
         Assert.EndsWith($"\n{counts}\nexit code {exitCode}\n", output, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task skipped_tests_get_one_line_and_slow_tests_go_into_the_notes()
+    {
+        const string Results = """
+            <UnitTestResult id="1" testName="Slow.test" duration="00:01:05.1" outcome="Passed" />
+            <UnitTestResult id="2" testName="Other.test" duration="00:00:00.0" outcome="NotExecuted">
+              <Message>there is no disk</Message>
+            """;
+        const string TwoStages = """
+            root=. only=''
+            . "$0"
+            count_tests .
+            count_tests .
+            report
+            """;
+        var folder = Databases.Folder();
+        await File.WriteAllTextAsync(Path.Combine(folder, "label"), "faults\n");
+        await File.WriteAllTextAsync(Path.Combine(folder, "end"), "0 12\n");
+        await File.WriteAllTextAsync(Path.Combine(folder, "log"), $"{NoneFailed}\n");
+        await File.WriteAllTextAsync(Path.Combine(folder, "results.trx"), Results);
+        var script = Path.Combine(DeploymentFile.Root, "testing", "results.sh");
+
+        var output = await OtherProgram.Run(folder, "bash", "-c", TwoStages, script);
+
+        var notes = await File.ReadAllTextAsync(Path.Combine(folder, "artifacts", "trials.txt"));
+        Assert.Equal(
+            ["== skipped: 2 tests, because there is no disk", "14 passed, 0 failed"],
+            output.TrimEnd().Split('\n')[^2..]);
+        Assert.DoesNotContain("Slow.test", output, StringComparison.Ordinal);
+        Assert.Contains("65 s Slow.test", notes, StringComparison.Ordinal);
+    }
 }

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>The script in a small repository, with a program in place of the .NET SDK that writes one golden file.</summary>
 [UnsupportedOSPlatform("windows")]
+[Trait("Size", "long")]
 public sealed class MakingARelease
 {
     private readonly string folder = Databases.Folder();

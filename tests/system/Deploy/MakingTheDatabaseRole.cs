@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Tests.Storage;
 using Npgsql;
@@ -12,10 +13,7 @@ public class MakingTheDatabaseRole
     [Fact]
     public async Task gives_the_program_its_database_and_nothing_more()
     {
-        if (PostgresServer.Binaries is null)
-        {
-            return;
-        }
+        Skipping.Unless(PostgresServer.Binaries is not null, PostgresServer.Missing);
 
         var folder = Databases.Folder();
         var superuser = new NpgsqlConnectionStringBuilder(await PostgresServer.Start(folder));

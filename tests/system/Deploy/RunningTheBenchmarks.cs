@@ -5,6 +5,7 @@ using NetworkBackend.Tests.Storage;
 namespace NetworkBackend.Tests.Deploy;
 
 /// <summary>Benchmarks run seldom, so a change can break them unnoticed. No figure is asserted.</summary>
+[Trait("Size", "long")]
 public partial class RunningTheBenchmarks
 {
     private static readonly TimeSpan patience = TimeSpan.FromMinutes(15);

@@ -21,7 +21,7 @@ public class UsingAManagedDatabase
     private readonly int port = Ports.Take();
     private readonly Dictionary<string, string> environment = [];
 
-    [ProgramFact(PgBouncer, "/usr/lib/postgresql")]
+    [ProgramFact(PgBouncer)]
     public async Task works_from_the_installation_to_a_restored_backup()
     {
         var (certificate, key) = LoopbackService.WriteCertificate(folder);

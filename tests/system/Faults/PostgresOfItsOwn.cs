@@ -55,7 +55,7 @@ internal sealed class PostgresOfItsOwn : IDisposable
             """;
         ProcessStartInfo start = new("/bin/sh", ["-c", script]);
         start.Environment["folder"] = _folder;
-        start.Environment["binaries"] = PostgresServer.Binaries;
+        start.Environment["binaries"] = PostgresServer.RequiredBinaries;
         start.Environment["port"] = Port.ToString(CultureInfo.InvariantCulture);
         _again?.Dispose();
         _again = Process.Start(start)!;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Releases;
@@ -46,10 +47,7 @@ public class ComingOut
     {
         Release release = new(version);
         Assert.Matches("^[0-9a-f]{40}$", release.Commit);
-        if (await Git("cat-file", "-e", release.Commit) != 0)
-        {
-            return;
-        }
+        Skipping.Unless(await Git("cat-file", "-e", release.Commit) == 0, "this clone lacks the release's commit");
 
         Assert.Equal(0, await Git(["diff", "--quiet", "--diff-filter=a", release.Commit, "--", .. release.Files]));
     }

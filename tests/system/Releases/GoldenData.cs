@@ -104,7 +104,7 @@ internal sealed class GoldenData : IAsyncDisposable
     {
         NpgsqlConnectionStringBuilder there = new(home.Connection);
         using var running = Process.Start(new ProcessStartInfo(
-            Path.Combine(PostgresServer.Binaries!, program),
+            Path.Combine(PostgresServer.RequiredBinaries, program),
             ["-h", there.Host!, "-p", $"{there.Port}", "-U", there.Username!, "-d", there.Database!, .. arguments]) { RedirectStandardOutput = true })!;
         await running.StandardOutput.ReadToEndAsync();
         await running.WaitForExitAsync();

@@ -2,6 +2,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Backups;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Releases;
@@ -60,10 +61,7 @@ public class ReadingWhatAReleaseWrote
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
     public async Task answers_the_same_after_a_move_to_postgres(string version)
     {
-        if (!Databases.HasPostgres)
-        {
-            return;
-        }
+        Skipping.Unless(Databases.HasPostgres, PostgresServer.Missing);
 
         await using var data = GoldenData.Of(new(version));
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);

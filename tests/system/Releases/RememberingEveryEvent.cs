@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Architecture;
+using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Releases;
 
@@ -28,10 +29,7 @@ public class RememberingEveryEvent
     [Fact]
     public async Task has_each_in_the_journal_of_some_release()
     {
-        if (!Release.Current.IsWritten)
-        {
-            return;
-        }
+        Skipping.Unless(Release.Current.IsWritten, "this version has no golden files yet");
 
         var golden = (await Task.WhenAll(Release.All.Select(Events))).SelectMany(it => it).Select(it => it.Type);
 

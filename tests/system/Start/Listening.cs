@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Start;
@@ -11,10 +12,7 @@ public class Listening
     [Fact]
     public async Task is_on_the_one_port_that_the_start_says()
     {
-        if (!OperatingSystem.IsLinux())
-        {
-            return;
-        }
+        Skipping.Unless(OperatingSystem.IsLinux(), "only Linux lists a process's ports in /proc");
 
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var server = await Server.On(database);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using NetworkBackend.Tests.Faults;
+using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Storage;
 
@@ -12,13 +13,12 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
     // A server's checkpoints write to all of its disks: where one is full, they fail for whoever makes or drops a database just then.
     private readonly PostgresOfItsOwn? postgres = kind == DatabaseKind.Postgres ? new() : null;
 
-    /// <summary>Mounts one; null, with a word why, where that cannot be done.</summary>
-    public static async Task<SmallDisk?> Mount(DatabaseKind kind)
+    /// <summary>Mounts one, or skips the test where that cannot be done.</summary>
+    public static async Task<SmallDisk> Mount(DatabaseKind kind)
     {
         if (kind == DatabaseKind.Postgres && Environment.GetEnvironmentVariable("NETWORK_TEST_POSTGRES") is not null)
         {
-            Trials.Note("a full disk: left out, it needs a PostgreSQL server on this machine");
-            return null;
+            throw new SkippedException("a full disk needs a PostgreSQL server on this machine");
         }
 
         var folder = Databases.Folder();
@@ -28,9 +28,8 @@ internal sealed class SmallDisk(DatabaseKind kind, string folder) : IAsyncDispos
             return new(kind, folder);
         }
 
-        Trials.Note("a full disk: left out, it needs the right to mount one");
         Directory.Delete(folder);
-        return null;
+        throw new SkippedException("a full disk needs the right to mount one");
     }
 
     public async Task<FreshDatabase> Database()

@@ -130,11 +130,7 @@ public class WhenTheDatabaseFails
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task a_full_disk_is_told_loses_nothing_and_the_service_returns(DatabaseKind kind)
     {
-        if (await SmallDisk.Mount(kind) is not { } disk)
-        {
-            return;
-        }
-
+        var disk = await SmallDisk.Mount(kind);
         await using (disk)
         {
             await using var database = await disk.Database();

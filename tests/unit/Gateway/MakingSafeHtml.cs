@@ -1,6 +1,7 @@
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using NetworkBackend.Html;
+using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Gateway;
 
@@ -91,7 +92,7 @@ public class MakingSafeHtml
     public void lets_nothing_run_however_it_is_cut_and_joined()
     {
         Random random = new(42);
-        for (var i = 0; i < 3000; i++)
+        for (var i = 0; i < Trials.Size(600, 3_000, 20_000); i++)
         {
             var text = string.Concat(Enumerable.Range(0, random.Next(1, 5)).Select(_ => Cut(hostile[random.Next(hostile.Length)], random)));
             AssertSafe(HtmlSanitizer.OfMarkdown(text));

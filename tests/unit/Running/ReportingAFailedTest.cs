@@ -27,6 +27,18 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
         Assert.Equal("wrong", MessageAfter(new TestFinished(Test, 0, "")));
     }
 
+    [Fact]
+    public void a_test_that_cannot_run_is_reported_as_skipped()
+    {
+        using RecordingBus recorded = new();
+        using WarningsInFailures bus = new(recorded, warnings);
+        var thrown = Record.Exception(() => Skipping.Unless(false, "there is no disk"));
+
+        bus.QueueMessage(new TestFailed(Test, 0, "", thrown));
+
+        Assert.Equal("there is no disk", Assert.IsAssignableFrom<ITestSkipped>(recorded.Last).Reason);
+    }
+
     public void Dispose() => warnings.Dispose();
 
     private string MessageAfter(params IMessageSinkMessage[] earlier)

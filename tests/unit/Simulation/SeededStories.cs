@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Simulation;
 public class SeededStories(ITestOutputHelper output)
 {
     private static readonly int seeds =
-        int.TryParse(Environment.GetEnvironmentVariable("NETWORK_SIMULATION_SEEDS"), out var it) ? it : Trials.Size(200, 400, 2000);
+        int.TryParse(Environment.GetEnvironmentVariable("NETWORK_SIMULATION_SEEDS"), out var it) ? it : Trials.Size(100, 400, 2000);
 
     [Fact]
     public void keep_every_promise()

@@ -3,6 +3,7 @@ using NetworkBackend.Monitoring;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 using Npgsql;
@@ -26,10 +27,7 @@ public class ErasingFromPostgresFiles
         var folder = await Folder(superuser);
         var registration = await Write(silo.Grains);
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
-        if (!CanRead(folder))
-        {
-            return; // a server of somebody else's, on another machine or of another user
-        }
+        Skipping.Unless(CanRead(folder), "the files of this PostgreSQL server cannot be read");
 
         Assert.Equal(Names, await Found(folder));
         var tables = silo.Get<ErasedTables>();
@@ -95,10 +93,7 @@ public class ErasingFromPostgresFiles
         await using var storage = await OpenStorage.Open(database);
         var superuser = await Databases.AsSuperuser(database.Options.Database!);
         var folder = await Folder(superuser);
-        if (!CanRead(folder))
-        {
-            return;
-        }
+        Skipping.Unless(CanRead(folder), "the files of this PostgreSQL server cannot be read");
 
         PictureId[] pictures = [new("pic-erased"), new("pic-kept")];
         PictureFile file = new(Width: 480, Height: 320, [.. "Forglemmegei"u8]);

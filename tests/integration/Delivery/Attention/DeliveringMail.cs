@@ -13,7 +13,6 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Attention;
 
 /// <summary>People sign up, and the mail server refuses some of them.</summary>
-[Trait("Size", "rest")]
 public class DeliveringMail
 {
     private const string Eva = "eva@gmial.example";

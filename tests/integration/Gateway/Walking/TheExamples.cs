@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using NetworkBackend.Callers;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Running;
 using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Gateway.Walking;
@@ -14,10 +15,9 @@ public class TheExamples
     [Fact]
     public async Task are_written_from_the_story()
     {
-        if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") != "1")
-        {
-            return;
-        }
+        Skipping.Unless(
+            Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1",
+            "generated files are written only with NETWORK_TEST_WRITE=1");
 
         AnotherDay gateway = new();
         await gateway.InitializeAsync();

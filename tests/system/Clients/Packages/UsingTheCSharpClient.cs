@@ -9,7 +9,6 @@ using StandardWebhooks.Diagnostics;
 namespace NetworkBackend.Tests.Clients.Packages;
 
 /// <summary>What a real server does not do on request. These tests start no process.</summary>
-[Trait("Size", "smoke")]
 public sealed class UsingTheCSharpClient : IDisposable
 {
     private const string Key = "rbs_abcdefghijkl_secretsecret";

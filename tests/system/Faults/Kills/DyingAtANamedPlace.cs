@@ -20,7 +20,7 @@ public partial class DyingAtANamedPlace
         TheoryData<string, DatabaseKind> places = [];
         foreach (var name in NamesInCode().Where(it => !IsOfOthers(it) && (Trials.AreLong || it.EndsWith("-commit", StringComparison.Ordinal))))
         {
-            foreach (var kind in Databases.ChosenFor(name))
+            foreach (var kind in Databases.OfThisRun)
             {
                 places.Add(name, kind);
             }

@@ -14,7 +14,7 @@ public class DyingInTheMiddleOfAList
     public static TheoryData<string, DatabaseKind> Places()
     {
         TheoryData<string, DatabaseKind> places = [];
-        foreach (var kind in Databases.ChosenFor(nameof(DyingInTheMiddleOfAList)))
+        foreach (var kind in Databases.OfThisRun)
         {
             places.Add("before-commit:kill:4", kind);
             places.Add("after-commit:kill:3", kind);

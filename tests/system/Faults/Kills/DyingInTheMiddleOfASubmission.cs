@@ -19,7 +19,7 @@ public class DyingInTheMiddleOfASubmission
         TheoryData<string, DatabaseKind> places = [];
         foreach (var place in new[] { "before-transaction", "in-transaction", "before-commit", "after-commit", "before-tell", "after-tell" })
         {
-            foreach (var kind in Databases.ChosenFor(place))
+            foreach (var kind in Databases.OfThisRun)
             {
                 places.Add(place, kind);
             }

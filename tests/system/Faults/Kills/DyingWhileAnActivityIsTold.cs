@@ -20,7 +20,7 @@ public class DyingWhileAnActivityIsTold
         TheoryData<string, DatabaseKind> places = [];
         foreach (var place in new[] { "before-tell", "after-tell" })
         {
-            foreach (var kind in Databases.ChosenFor(place))
+            foreach (var kind in Databases.OfThisRun)
             {
                 places.Add(place, kind);
             }

@@ -21,7 +21,7 @@ public class DyingWhileNewsIsTaken
         TheoryData<string, int, DatabaseKind> places = [];
         foreach (var (place, visit) in new[] { ("before-import", 1), ("before-import", 2), ("before-poll-recorded", 1) })
         {
-            foreach (var kind in Databases.ChosenFor($"{place}{visit}"))
+            foreach (var kind in Databases.OfThisRun)
             {
                 places.Add(place, visit, kind);
             }

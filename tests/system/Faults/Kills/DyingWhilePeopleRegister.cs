@@ -20,7 +20,7 @@ public class DyingWhilePeopleRegister
         TheoryData<string, DatabaseKind> all = [];
         foreach (var place in places)
         {
-            foreach (var kind in Databases.ChosenFor(nameof(DyingWhilePeopleRegister)))
+            foreach (var kind in Databases.OfThisRun)
             {
                 all.Add(place, kind);
             }

@@ -21,7 +21,7 @@ public class DyingWhileSubscribersAreTold
         TheoryData<string, DatabaseKind> places = [];
         foreach (var place in new[] { "before-subscription-recorded", "before-delivery-recorded" })
         {
-            foreach (var kind in Databases.ChosenFor(place))
+            foreach (var kind in Databases.OfThisRun)
             {
                 places.Add(place, kind);
             }

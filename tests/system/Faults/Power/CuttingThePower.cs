@@ -18,11 +18,7 @@ public class CuttingThePower
         var answered = 0;
         for (var i = 0; i < servers; i++)
         {
-            if (await PowerDisk.Mount($"power cuts, {kind}") is not { } disk)
-            {
-                return;
-            }
-
+            var disk = await PowerDisk.Mount();
             await using (disk)
             {
                 answered += await Lives(kind, disk, cuts, random);
@@ -41,11 +37,7 @@ public class CuttingThePower
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
     public async Task would_be_found_out_if_PostgreSQL_did_not_wait_for_the_disk(DatabaseKind kind)
     {
-        if (await PowerDisk.Mount($"power cuts, control, {kind}") is not { } disk)
-        {
-            return;
-        }
-
+        var disk = await PowerDisk.Mount();
         await using (disk)
         {
             await using var computer = await Computer.Boot(kind, disk.Place);

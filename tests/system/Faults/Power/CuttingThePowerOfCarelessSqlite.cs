@@ -19,11 +19,7 @@ public class CuttingThePowerOfCarelessSqlite
     [Fact]
     public async Task is_found_out()
     {
-        if (await PowerDisk.Mount("power cuts, control, Sqlite") is not { } disk)
-        {
-            return;
-        }
-
+        var disk = await PowerDisk.Mount();
         await using (disk)
         {
             StorageOptions options = new() { DataFolder = Path.Combine(disk.Place, "data") };

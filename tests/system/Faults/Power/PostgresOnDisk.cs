@@ -44,7 +44,7 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
         var port = Ports.Take().ToString(CultureInfo.InvariantCulture);
         ProcessStartInfo start = new("/bin/sh", ["-c", Keeper]) { RedirectStandardInput = true, RedirectStandardOutput = true };
         start.Environment["folder"] = folder;
-        start.Environment["binaries"] = PostgresServer.Binaries;
+        start.Environment["binaries"] = PostgresServer.RequiredBinaries;
         start.Environment["port"] = port;
         PostgresOnDisk postgres = new(Process.Start(start)!, folder, port);
         var answer = await postgres._keeper.StandardOutput.ReadLineAsync();
@@ -83,7 +83,7 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
     private static async Task<string?> Run(string program, params string[] arguments)
     {
         ProcessStartInfo start = new(
-            Path.Combine(PostgresServer.Binaries!, program), arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+            Path.Combine(PostgresServer.RequiredBinaries, program), arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
         using var process = Process.Start(start)!;
         var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using NetworkBackend.Tests.Running;
 
 namespace NetworkBackend.Tests.Faults.Power;
 
@@ -47,13 +48,12 @@ internal sealed class PowerDisk : IAsyncDisposable
     /// <summary>Where it is mounted.</summary>
     public string Place => Path.Combine(_folder, "disk");
 
-    /// <summary>Mounts one; null, with a word why in the record, where that cannot be done.</summary>
-    public static async Task<PowerDisk?> Mount(string sake)
+    /// <summary>Mounts one, or skips the test where that cannot be done.</summary>
+    public static async Task<PowerDisk> Mount()
     {
         if (!Environment.IsPrivilegedProcess || needed.FirstOrDefault(it => !Path.Exists(it)) is not null)
         {
-            Trials.Note($"{sake}: left out, it needs root, loop devices, e2fsprogs and xfsprogs");
-            return null;
+            throw new SkippedException("power cuts need root, loop devices, e2fsprogs and xfsprogs");
         }
 
         var folder = Path.Combine(InMemory() ?? Path.GetTempPath(), $"network-power-{Environment.ProcessId}-{Interlocked.Increment(ref made)}");
@@ -67,8 +67,7 @@ internal sealed class PowerDisk : IAsyncDisposable
 
         var why = (await File.ReadAllLinesAsync($"{folder}.log")).LastOrDefault();
         await disk.DisposeAsync();
-        Trials.Note($"{sake}: left out, the disk could not be made: {why}");
-        return null;
+        throw new SkippedException($"the disk for power cuts could not be made: {why}");
     }
 
     /// <summary>Cuts the power: what a computer finds that starts on the disk now. The one that runs notices nothing.</summary>

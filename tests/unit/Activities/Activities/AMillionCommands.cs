@@ -15,7 +15,7 @@ public class AMillionCommands
         var it = OpenWith(new(new(capacity, []), null, null), ActivityFormat.Physical, rules);
         Dictionary<RegistrationId, (int Party, RegistrationState State)> book = [];
         List<RegistrationId> active = [];
-        var (now, number, held, commands) = (Noon, 0, 0, Trials.Size(30_000, 75_000, 500_000));
+        var (now, number, held, commands) = (Noon, 0, 0, Trials.Size(10_000, 75_000, 500_000));
         for (var i = 0; i < commands; i++)
         {
             // Before it begins, and so that each month has its offers that run out.

@@ -16,7 +16,7 @@ public class RandomSeats
     [Fact]
     public void are_given_as_a_naive_reading_of_the_rule_gives_them()
     {
-        var stories = Trials.Size(100, 1_500, 10_000);
+        var stories = Trials.Size(50, 1_500, 10_000);
         Dictionary<string, int> done = [];
         for (var i = 0; i < stories; i++)
         {

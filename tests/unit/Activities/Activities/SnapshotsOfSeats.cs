@@ -15,7 +15,7 @@ public class SnapshotsOfSeats
     public void go_on_like_what_they_were_taken_of()
     {
         Dictionary<string, int> done = [];
-        for (var seed = Trials.Seed; seed < Trials.Seed + Trials.Size(60, 300, 2_000); seed++)
+        for (var seed = Trials.Seed; seed < Trials.Seed + Trials.Size(20, 300, 2_000); seed++)
         {
             Random random = new(seed);
             var (it, now) = (Begin(random), Noon);

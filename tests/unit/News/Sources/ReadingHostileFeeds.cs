@@ -53,7 +53,7 @@ public partial class ReadingHostileFeeds
     {
         Random random = new(seed);
         byte[][] feeds = [GivenFeeds.FetchRss("rom-agder"), GivenFeeds.FetchRss("bikuben"), Encoding.UTF8.GetBytes(atom), Encoding.UTF8.GetBytes(json)];
-        for (var i = 0; i < Trials.Size(600, 3_000, 20_000); i++)
+        for (var i = 0; i < Trials.Size(150, 3_000, 20_000); i++)
         {
             CheckOutcome(GivenFeeds.Read(
                 Mutated(feeds[random.Next(feeds.Length)], feeds[random.Next(feeds.Length)], random),

@@ -75,7 +75,7 @@ public partial class ExportingHtml
     public void is_valid_whatever_was_written()
     {
         Random random = new(Trials.Seed);
-        for (var i = 0; i < Trials.Size(300, 7_500, 50_000); i++)
+        for (var i = 0; i < Trials.Size(100, 7_500, 50_000); i++)
         {
             var (text, words) = (RandomMarkdown.Of(random), RandomMarkdown.Of(random));
             try

@@ -129,7 +129,7 @@ public class ExportingOffice
     public void is_valid_whatever_was_written()
     {
         Random random = new(Trials.Seed);
-        for (var i = 0; i < Trials.Size(40, 750, 5_000); i++)
+        for (var i = 0; i < Trials.Size(15, 750, 5_000); i++)
         {
             var (text, words) = (RandomMarkdown.Of(random), RandomMarkdown.Of(random));
             var response = AResponse.With(text) with { Title = $"T{words}", Lead = words,

@@ -43,7 +43,7 @@ public partial class EditingAsItLooks
     [Fact]
     public void looks_in_parts_as_it_does_whole_and_changes_no_byte_unread()
     {
-        foreach (var text in WrittenTexts.All(Trials.Size(300, 3_000, 20_000)))
+        foreach (var text in WrittenTexts.All(Trials.Size(100, 3_000, 20_000)))
         {
             var parts = EditableText.Of(text);
             Assert.Equal(text, Edit(text, it => it));

@@ -1,5 +1,6 @@
 using NetworkBackend.Html;
 using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Sources.Cleaning;
 
@@ -100,7 +101,7 @@ public class CleaningTexts
             return depth == 0 || random.Next(2) == 0 ? words[random.Next(words.Length)] : $"<{tag}>{Html(depth - 1)}</{tag.Split(' ')[0]}>";
         }));
 
-        for (var i = 0; i < 2_000; i++)
+        for (var i = 0; i < Trials.Size(400, 2_000, 2_000); i++)
         {
             var html = $"<p>Først {Html(3)} sist</p>";
             var body = GivenFeeds.Cleaned(html).Body;

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Faults.Kills;
 
 public class KillingTheProcess
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases)), Trait("Size", "smoke")]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
     {
         var random = new Random(Trials.Seed + (int)kind);

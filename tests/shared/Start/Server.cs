@@ -53,8 +53,9 @@ internal sealed class Server : IServed, IAsyncDisposable
     }
 
     /// <summary>The program that was built with these tests.</summary>
-    public static string Program { get; } =
-        Path.Combine(AppContext.BaseDirectory.Replace("/tests/system/bin/", "/api/bin/", StringComparison.Ordinal), "NetworkBackend.Api.dll");
+    public static string Program { get; } = Path.Combine(
+        Repository.Root, "api", "bin", Path.GetRelativePath($"{AppContext.BaseDirectory}../..", AppContext.BaseDirectory),
+        "NetworkBackend.Api.dll");
 
     /// <summary>The environment of a server that must agree with other programs on the time. All others go by <see cref="TestClock"/>.</summary>
     public static IReadOnlyDictionary<string, string> OnRealClock { get; } = new Dictionary<string, string> { [ClockShift] = "" };
