@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Backups;
 [Collection(Server.Scripts)]
 public class RestoringABackup
 {
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task brings_back_what_was_acknowledged_before_it_began(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
@@ -63,7 +63,7 @@ public class RestoringABackup
         Assert.Equal(0, (await other.Ask("--verify")).Code);
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     [Trait("Size", "long")]
     public async Task needs_nothing_else_where_the_secrets_are_in_it(DatabaseKind kind)
     {
