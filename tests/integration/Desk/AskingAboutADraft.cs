@@ -156,6 +156,23 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains("Ingen av tekstene", lead.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task an_unsent_answer_warns_of_a_later_correction()
+    {
+        const string Warning = "endret siden du fylte ut svaret";
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Sign"), ("ord", "Et ja kan ikke ha ord."));
+        await Reload();
+        Assert.DoesNotContain(Warning, party.Text, StringComparison.Ordinal);
+
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+        await Reload();
+
+        Assert.Contains(Warning, party.Text, StringComparison.Ordinal);
+    }
+
     private async Task Ask(string kind = "ny", string draft = Draft)
     {
         await lead.Open($"/desk/{leadId}/svar/{kind}");

@@ -8,6 +8,10 @@ internal static class SigningWords
     extension(DeskWords words)
     {
         public string OurAnswer => words["Hva sier dere?", "Kva seier de?", "What do you say?"];
+        public string ChangedSinceYouTyped => words[
+            "Teksten er endret siden du fylte ut svaret. Les den igjen før du svarer.",
+            "Teksten er endra sidan du fylte ut svaret. Les han att før du svarer.",
+            "The text has changed since you filled in this answer. Read it again before you answer."];
         public string ChangedSinceYouAnswered => words[
             "Dette er endret siden dere svarte",
             "Dette er endra sidan de svara",
