@@ -108,6 +108,9 @@ internal sealed partial record JointResponse
             DraftingSince = reopened.At,
             LeftToOperator = reopened.LeftToOperator,
             SignOff = SignOffOutcome.None,
+
+            // A party whose reservation was erased would otherwise stand behind what it opposed.
+            Verdicts = Verdicts.RemoveAll(it => it.IsReservation && Redacted.Contains(it.TextHash!)),
         };
         return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
     }

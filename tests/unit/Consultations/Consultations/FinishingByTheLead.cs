@@ -102,6 +102,20 @@ public class FinishingByTheLead
     public void a_draft_with_a_plan_gives_the_parties_a_task_too() => Assert.All(
         [Begun, Begun.Frozen()], it => Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type));
 
+    [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
+    public void resumed_work_keeps_no_signature_whose_reservation_was_erased(string erased, bool isSigned)
+    {
+        var verdict = asked.Says(Varres, Verdict.SignExcept) with { TextHash = "reservation" };
+        ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, Varres, "Et navn");
+
+        var resumed = asked.After(asked.Judge(verdict, "Ikke alt."))
+            .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
+            .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
+            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, notOpen: null, Noon));
+
+        Assert.Equal(isSigned, resumed.Response.Signatures.Any());
+    }
+
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
 
