@@ -81,7 +81,9 @@ internal static class ResponseTasks
             step = step with { Change = response.Reminders + versionsRead };
         }
 
-        var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission;
+        var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission
+            or WaitingTypes.Section or WaitingTypes.Reading or WaitingTypes.Discussion or WaitingTypes.Signing
+            or WaitingTypes.Findings;
         if (isForNotes && text.Profile.NotesDue is { } due && due > now && due < step.Until)
         {
             return step with { Until = due };

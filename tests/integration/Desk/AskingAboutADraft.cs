@@ -173,6 +173,18 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains(Warning, party.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task no_countdown_runs_past_the_day_of_the_notes()
+    {
+        await Ask("ny-muntlig");
+        Assert.Contains("dager igjen", lead.Text, StringComparison.Ordinal);
+
+        await lead.Follow("Rett høringen");
+        await lead.Press("Lagre", ("notatfrist", "2099-02-20"));
+
+        Assert.Contains("0 av 2 har signert.", lead.Text, StringComparison.Ordinal);
+    }
+
     private async Task Ask(string kind = "ny", string draft = Draft)
     {
         await lead.Open($"/desk/{leadId}/svar/{kind}");

@@ -190,8 +190,13 @@ internal static class ResponseWords
         public string HowFar(ConsultationView hearing) =>
             hearing is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } it }
                 ? $"{signatures} {words["av", "av", "of"]} {it.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (hearing is { Response: ResponseState.Signing, Profile.Kind: not JointTextKind.OpEd, State: ConsultationState.Open }
-                        ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
+                    + (HasCountdown(hearing) ? $", {words.DaysLeft(it.DaysLeft)}." : ".")
                 : "";
     }
+
+    /// <summary>The days until the end of the sign-off would mislead if written notes are due before it.</summary>
+    private static bool HasCountdown(ConsultationView hearing) =>
+        hearing is { Response: ResponseState.Signing, State: ConsultationState.Open }
+        && hearing.Profile.Kind != JointTextKind.OpEd
+        && (hearing.Profile.NotesDue is null || hearing.Profile.NotesDue >= hearing.Plan.SignOffStop);
 }

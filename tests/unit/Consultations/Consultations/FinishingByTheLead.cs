@@ -116,6 +116,20 @@ public class FinishingByTheLead
         Assert.Equal(isSigned, resumed.Response.Signatures.Any());
     }
 
+    [Fact]
+    public void reading_discussing_and_asking_are_due_with_the_written_notes()
+    {
+        var due = Deadline.AddDays(-7);
+        var draft = Begin(TwoOfThree, leadFinishes: true) with
+        {
+            Profile = Profile with { Kind = JointTextKind.OralHearing, NotesDue = due },
+        };
+
+        Assert.Equal(due, TasksOf(Varres, draft).Single().Until);
+        Assert.Equal(due, TasksOf(Kbt, draft).Single().Until);
+        Assert.Equal(due, ResponseTasks.Of(draft, Kbt, isAsked: true, Noon).Single().Until);
+    }
+
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
 
