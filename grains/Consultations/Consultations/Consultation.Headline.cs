@@ -55,6 +55,7 @@ internal sealed partial record Consultation
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
         var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer;
-        return IsOpEd && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
+        var isSigned = IsOpEd || Response.LeadFinishes;
+        return isSigned && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
     }
 }

@@ -113,7 +113,7 @@ internal sealed partial record Consultation
                 && (profile.Title, profile.Issuer, profile.Reference) != (Profile.Title, Profile.Issuer, Profile.Reference)
                 ? ConsultationRefusals.BeingSigned
             : IsOver && readyBy > now
-                ? ImmutableArray.Create<ConsultationEvent>(new ConsultationChanged(profile, deadline, rule), new ConsultationOpened())
+                ? LapsingVerdicts(new(profile, deadline, rule)).Add(new ConsultationOpened())
             : IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
             : LapsingVerdicts(new(profile, deadline, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy)));
     }

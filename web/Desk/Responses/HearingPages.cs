@@ -37,6 +37,9 @@ public sealed record ConsultationFormModel(
     public JointTextKind Kind { get; init; }
 
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+
+    /// <summary>True if another title or issuer would set answers aside.</summary>
+    public bool IsAnswered { get; init; }
 }
 
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
@@ -118,7 +121,14 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             .FirstOrDefault(it => request.Path.TrimEnd('/').EndsWith(PathOfNew(it), StringComparison.OrdinalIgnoreCase));
         var networks = await LabelFields.Choice(request, hearing?.Profile, cancellation);
         var form = ConsultationForm.Of(request.At, hearing, kind, networks);
-        return hearing is null && request.Values.ContainsKey("id") ? null : new(hearing, form, Same: []) { Kind = kind, Networks = networks };
+        ConsultationFormModel model = new(hearing, form, Same: []) { Kind = kind, Networks = networks };
+        if (hearing is null)
+        {
+            return request.Values.ContainsKey("id") ? null : model;
+        }
+
+        var text = (await grains.Consultation(hearing.Id).Response(request.By, cancellation)).Value;
+        return model with { IsAnswered = text is { LeadFinishes: true } && text.Verdicts.Any(it => it.HasAnswered) };
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>

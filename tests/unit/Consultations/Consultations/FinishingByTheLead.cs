@@ -130,6 +130,22 @@ public class FinishingByTheLead
         Assert.Equal(due, ResponseTasks.Of(draft, Kbt, isAsked: true, Noon).Single().Until);
     }
 
+    [Theory, InlineData(false), InlineData(true)]
+    public void a_new_title_or_issuer_asks_again_and_a_later_deadline_does_not(bool isLate)
+    {
+        var now = isLate ? dayAfter : Noon;
+        var signed = asked.Signed(Varres);
+        var text = signed.After(signed.Due(now));
+        var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(7), null) };
+
+        Assert.True(StaysSigned(later));
+        Assert.False(StaysSigned(later with { Title = "Mer tvang" }));
+        Assert.False(StaysSigned(later with { Issuer = "Stortinget" }));
+
+        bool StaysSigned(ConsultationChange change) =>
+            text.After(text.Change(Editor(Kbt), basedOn: null, change, now)).Response.Signatures.Any();
+    }
+
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
 
