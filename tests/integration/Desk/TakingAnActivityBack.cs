@@ -31,6 +31,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     [Theory]
     [InlineData("cancel", $"Avlyst. {Counts}", "!Meld deg på|Avlyst|STATUS:CANCELLED")]
     [InlineData("postpone", $"Utsatt, uten ny dato. {Counts}", "Utsatt|Utsatt|Utsatt")]
+    [InlineData("postpone to Easter", $"Flyttet til ny tid. {Counts}", "13. april 2099|Snøstorm|DTSTART:20990413")]
     [InlineData("cancel a day", $"Én dag er avlyst. {Counts}", "Snøstorm|Snøstorm|!CONFIRMED\r\nDTSTART:20990126")]
     [InlineData("undo", $"Den blir noe av likevel. {Counts}", "Meld deg på|!Avlyst|!STATUS:CANCELLED")]
     [InlineData("erase", "Lagret. Det som sto før, er slettet for godt.", "!Torunn|!Torunn|=STATUS:CANCELLED")]
@@ -52,6 +53,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
             "cancel" => Change("Avlys", day: "alle"),
             "cancel a day" => Change("Avlys", day: "2099-01-26"),
             "postpone" => Change("Utsett"),
+            "postpone to Easter" => Change("Utsett", meetsHoliday: true),
             "undo" => Change("Angre avlysningen"),
             "erase" => EraseReason(),
             _ => LeaveAsHost(),
@@ -120,9 +122,18 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         Assert.Empty(silentlyKept);
     }
 
-    private async Task Change(string button, string? day = null)
+    private async Task Change(string button, string? day = null, bool meetsHoliday = false)
     {
-        await MeetFormQuestions(button, ("hvor", "annet"), ("sted", "Nyhavn 17, København"));
+        if (meetsHoliday)
+        {
+            await MeetFormQuestions(button, ("dag-2099-01-19", "2099-03-30"), ("senere-dager", "on"));
+            Says("(2. påskedag)");
+        }
+        else
+        {
+            await MeetFormQuestions(button, ("hvor", "annet"), ("sted", "Nyhavn 17, København"));
+        }
+
         await ToPreview();
         await staff.Press("Tilbake til skjemaet", ("grunn", Sensitive));
         await PressMain();
