@@ -27,6 +27,30 @@ public class ReadingWhatAReleaseWrote
         Assert.Equal(0, (await data.Home.Ask("--verify")).Code);
     }
 
+    /// <summary>Tasks and e-mail about activities come from these rows. Older releases lack some tables.</summary>
+    [Fact, Trait("Size", "long")]
+    public async Task an_upgrade_notifies_no_host_organiser_or_participant()
+    {
+        const string Version = "0.7.0";
+        const string Query = """
+            SELECT item, organisation, role FROM mention WHERE state = 'unanswered'
+            UNION ALL SELECT activity, value, kind FROM activity_label WHERE kind = 'unaware'
+            UNION ALL SELECT activity, registration, kind FROM follow_up
+            UNION ALL SELECT centre, seq, type FROM activity_notice
+            UNION ALL SELECT registration, seq, type FROM registration_notice
+            """;
+        await using var data = GoldenData.Of(new(Version));
+        var before = Notifications();
+
+        await AnswersAsThen(Version, data, data.Home);
+
+        Assert.NotEmpty(before);
+        Assert.Empty(Notifications().Except(before));
+        Assert.Empty(data.Rows("SELECT item FROM mention WHERE changes > 0"));
+
+        string[] Notifications() => [.. data.Rows(Query).Select(it => string.Join(' ', it))];
+    }
+
     [PostgresTheory, MemberData(nameof(Variants))]
     public async Task opens_its_other_data_whole(string version, string variant)
     {
