@@ -64,7 +64,9 @@ internal sealed record CommandChecks(
             return Decision.AlreadySo;
         }
 
-        var change = before.Mentions.ChangeFor(host, DaysOf(before), DaysOf(after), hasLeft: after.House != host);
+        var hasLeft = after.House != host;
+        var isGivenUp = before.Halt == ActivityHalt.Postponed && (hasLeft || after.Halt == ActivityHalt.Cancelled);
+        var change = before.Mentions.ChangeFor(host, DaysOf(before), DaysOf(after), hasLeft, isGivenUp);
         return change is null ? Decision.AlreadySo : new OrganisationsNamed([host]) { Change = change };
 
         ImmutableArray<HostedDay> DaysOf(Activity activity) =>

@@ -53,15 +53,21 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
     /// <summary>What a host has to hear; null for nothing. After a no, it is asked only about new days.</summary>
+    /// <param name="host">The centre whose house was named before the change.</param>
+    /// <param name="before">The days before the change.</param>
+    /// <param name="after">The days after it.</param>
+    /// <param name="hasLeft">True if the house is no longer named.</param>
+    /// <param name="isGivenUp">True if the item was on hold, so had no days to lose, and will not come back.</param>
     public HostChange? ChangeFor(
-        OrganisationId host, ImmutableArray<HostedDay> before, ImmutableArray<HostedDay> after, bool hasLeft)
+        OrganisationId host, ImmutableArray<HostedDay> before, ImmutableArray<HostedDay> after, bool hasLeft,
+        bool isGivenUp)
     {
         if (!hasLeft && HostedDays.AsksForMore(before, after))
         {
             return HostChange.Days;
         }
 
-        var hasLostDays = HostedDays.AsksForMore(hasLeft ? [] : after, before);
+        var hasLostDays = isGivenUp || HostedDays.AsksForMore(hasLeft ? [] : after, before);
         if (!hasLostDays || Declined.Contains(host))
         {
             return null;

@@ -214,7 +214,9 @@ internal sealed partial record Offering
         var changed =
             from host in Mentioned
             let hasLeft = !after.Mentioned.Contains(host)
-            let change = Mentions.ChangeFor(host.Id, DaysFrom(after.Changed), after.DaysFrom(after.Changed), hasLeft)
+            let isGivenUp = hasLeft && State == OfferingState.Paused
+            let change = Mentions.ChangeFor(
+                host.Id, DaysFrom(after.Changed), after.DaysFrom(after.Changed), hasLeft, isGivenUp)
             where change is not null
             select new OfferingHostNamed(host.Id) { Change = change };
 

@@ -165,6 +165,21 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_host_hears_that_a_paused_offering_has_ended()
+    {
+        var centre = await gateway.Centre();
+        var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
+        (await gateway.Operator.Post($"{path}/pause", null, ("If-Match", "*"))).IsStatus(200);
+        using var host = await Visitor.For(gateway, centre);
+        await host.Press("Greit");
+
+        (await gateway.Operator.Post($"{path}/end", null, ("If-Match", "*"))).IsStatus(200);
+
+        await host.Open($"/desk/{centre}");
+        Assert.Contains("ikke lenger være hos", host.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task is_no_task_after_the_activity()
     {
         var centre = await gateway.Centre();

@@ -129,6 +129,20 @@ public class NamingPartnersAndHosts
         }
     }
 
+    [Theory]
+    [InlineData(ActivityShape.Cancelled, true), InlineData(ActivityShape.Cancelled, false)]
+    [InlineData(ActivityShape.Digital, true), InlineData(ActivityShape.Digital, false)]
+    public void a_host_that_agreed_hears_that_a_postponed_activity_will_not_come(ActivityShape shape, bool agrees)
+    {
+        var named = Edit(Opened, In(Bikuben));
+        var postponed = Checked(named, named.Reshape(To(ActivityShape.Postponed)));
+        var answered = postponed.After(Say(postponed, Bikuben, agrees));
+
+        var changed = Checked(answered, answered.Reshape(To(shape)));
+
+        Assert.Equal(agrees, changed.Mentions.Unanswered.Contains(Bikuben));
+    }
+
     [Fact]
     public void a_new_title_tells_the_other_organisers_and_a_new_price_nobody()
     {
