@@ -28,12 +28,18 @@ internal sealed partial class IntakeGrain
         else if (match.Copy is { } copy)
         {
             target = copy.Id;
+            var isBlocked = copy.IsMirrored && !copy.IsMirroredAs(update) && copy.BlocksAddress(isPostListed: false);
+            if (isBlocked && !copy.HasDateOf(original))
+            {
+                // It may be another post. An alias would block it at every address, and let its deletion hit this one.
+                return new ExternalUpdate(copy.View, IsLocked: true, MirrorResult.Ignored);
+            }
 
             // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
             await Remember(match, update, command.By, cancellation);
             if (!copy.IsMirroredAs(update))
             {
-                if (copy.IsErased || (copy.IsMirrored && copy.BlocksAddress(isPostListed: false)))
+                if (copy.IsErased || isBlocked)
                 {
                     return new ExternalUpdate(copy.View, IsLocked: true, MirrorResult.Ignored);
                 }

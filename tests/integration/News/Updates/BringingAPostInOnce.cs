@@ -150,6 +150,22 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
+    public async Task a_post_at_a_blocked_address_deletes_no_other_and_arrives_at_its_own()
+    {
+        await SendDated("1", "Navngitt", "nyheter", "2024-05-01");
+        var correction = new { texts = Texts("Anonym"), eraseEarlier = true };
+        (await Editor.Patch(await PathOf("Navngitt"), correction, anyVersion)).IsStatus(200);
+
+        Assert.Equal("ignored", (await SendDated("2", "To", "nyheter", "2024-06-01")).Text("result"));
+        (await Editor.Delete($"{Posts}/2")).IsStatus(404);
+        Assert.Equal("created", (await SendDated("2", "To", "to", "2024-06-01")).Text("result"));
+        await AssertListed("Anonym", "To");
+
+        Task<Reply> SendDated(string id, string title, string path, string originalDate) =>
+            Editor.Put($"{Posts}/{id}", new { texts = Texts(title), originalUrl = AddressOf(path), originalDate });
+    }
+
+    [Fact]
     public async Task a_key_that_may_not_publish_cannot_rewrite_a_published_post()
     {
         await Bring('S');
