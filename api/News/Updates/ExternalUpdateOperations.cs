@@ -35,7 +35,7 @@ internal static class ExternalUpdateOperations
 
         `originalUrl` identifies the post among those that a source or the WordPress import has brought. That update is
         then `changed`, and keeps its id, files, gallery and labels. The post is `ignored` if staff have edited,
-        withdrawn or erased that update, if they wrote the same news here, or if you send a published post as a draft.
+        withdrawn or erased that update, if they wrote the same news here, or if it is published and you send a draft.
         Relative links in the texts are resolved against `originalUrl`.
 
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
