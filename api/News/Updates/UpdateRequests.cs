@@ -126,7 +126,9 @@ internal sealed record UpdatePatch : IMergePatch
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? InviteMembers { get; init; }
 
-    /// <summary>Centres and members to invite once more. The text must have changed since they said no.</summary>
+    /// <summary>
+    /// Centres and members to invite once more. The text must have changed since they said no. Other invitations stay.
+    /// </summary>
     [MaxLength(200), Distinct]
     public ImmutableArray<OrganisationId>? AskAgain { get; init; }
 
