@@ -108,11 +108,19 @@ internal sealed partial record JointResponse
             DraftingSince = reopened.At,
             LeftToOperator = reopened.LeftToOperator,
             SignOff = SignOffOutcome.None,
-
-            // A party whose reservation was erased would otherwise stand behind what it opposed.
-            Verdicts = Verdicts.RemoveAll(it => it.IsReservation && Redacted.Contains(it.TextHash!)),
+            Verdicts = Verdicts.RemoveAll(RestsOnErasedText),
         };
         return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+    }
+
+    /// <summary>Its party would stand behind what it opposed, or behind a shorter text than it has read.</summary>
+    private bool RestsOnErasedText(CentreVerdict verdict)
+    {
+        var hasLostReservation = verdict.IsReservation && Redacted.Contains(verdict.TextHash!);
+
+        // Other texts can be from earlier releases, whose histories must lead to the same signatures as then.
+        var hasLostSection = LeadFinishes && Parts.Any(it => Redacted.Contains(it.Stored));
+        return hasLostReservation || hasLostSection;
     }
 
     /// <summary>As at the start, a party writes the sections that all write.</summary>

@@ -117,6 +117,21 @@ public class FinishingByTheLead
     }
 
     [Fact]
+    public void resumed_work_keeps_no_signature_on_an_erased_section()
+    {
+        var section = asked.Response.Sections[0];
+        ResponseRedaction redaction = new(ResponsePart.Section, section.Number, section.Version, null, "Et navn");
+        var texts = asked.Response with { Sections = [section] };
+
+        var resumed = (asked with { Response = texts }).Signed(Varres)
+            .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
+            .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
+            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, notOpen: null, Noon));
+
+        Assert.Empty(resumed.Response.Signatures);
+    }
+
+    [Fact]
     public void reading_discussing_and_asking_are_due_with_the_written_notes()
     {
         var due = Deadline.AddDays(-7);
