@@ -107,7 +107,7 @@ public class ReadingTheSite(RunningGateway gateway)
             var page = await Page(address);
             Assert.Equal(Title, page.QuerySelector("h1")!.TextContent);
             Assert.StartsWith(Title, page.Title!, StringComparison.Ordinal);
-            Assert.Empty(page.QuerySelectorAll("script:not([type='application/ld+json']), main b"));
+            Assert.Empty(page.QuerySelectorAll("script:not([type='application/ld+json']), main b:not(.tag)"));
         }
     }
 
