@@ -5,6 +5,9 @@ namespace NetworkBackend.Web.Layout;
 /// <summary>Decides how a picture fits into a frame of 3:2.</summary>
 internal static class PictureShape
 {
+    /// <summary>The width of a picture beside a teaser, as in the style sheet. Phones take the smallest file.</summary>
+    public const string TeaserSizes = "(max-width: 44rem) 32vw, 14rem";
+
     /// <summary>Photographs are wider than this, relative to their height. Posters and logos are not.</summary>
     private const double Photograph = 1.2;
 

@@ -48,6 +48,7 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
 
         Assert.Equal("1600w", await WidestOn($"/nyheter/{id}"));
         Assert.Equal("960w", await WidestOn("/nyheter"));
+        Assert.Contains(" 32vw", editor.Page.QuerySelector(".teaser img")!.GetAttribute("sizes"));
         Assert.Equal("480w", await WidestOn($"/desk/{owner}/saker/{id}"));
 
         async Task<string> WidestOn(string page)
