@@ -258,7 +258,7 @@ internal sealed partial record Activity
             Format = it.Format, ReasonHash = it.ReasonHash,
             Facts = Facts! with
             {
-                Times = it.Times, Programme = it.Programme, MovedFrom = StartBefore(it),
+                Times = it.Times, Programme = it.Programme, MovedFrom = Schedule.MovedFromAfter(it.Times, it.Programme),
                 SignUpUntil = it.SignUpUntil ?? Facts.SignUpUntil,
             },
             Sequence = IsPublic ? Sequence + 1 : Sequence, Unanswered = it.Unanswered,
@@ -341,11 +341,6 @@ internal sealed partial record Activity
     }
 
     private static PoolPlan? WithoutShares(Pool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
-
-    /// <summary>The start that people know, if the change gives it another one. Null once it is back where it was.</summary>
-    private DateTimeOffset? StartBefore(ActivityReshaped change) =>
-        !IsPublic || Times.Starts is not { } known || change.Times.Starts is not { } starts || starts == known ? Facts!.MovedFrom
-        : starts == Facts!.MovedFrom ? null : known;
 
     private bool Moves(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
 

@@ -41,7 +41,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         "reason",
     ]);
 
-    public int SnapshotForm => 5;
+    public int SnapshotForm => 6;
 
     public Activity With(Activity state, ActivityEvent change) => state.With(change);
 

@@ -78,6 +78,28 @@ internal sealed record Schedule(
         return history is { Held: [], Dropped: [], DroppedFirstDay: null } ? null : history;
     }
 
+    /// <summary>The start that people knew, if a change moves it. Null once it meets at that time again.</summary>
+    public DateTimeOffset? MovedFromAfter(PlannedTime times, ImmutableArray<ShownSession> programme)
+    {
+        var before = Meetings.Select(it => it.Starts).ToArray();
+        var after = PlannedDays.Meetings(times, programme).Select(it => it.Starts).ToArray();
+        if (!IsPublic || before.Length == 0 || after.Length == 0)
+        {
+            return Facts.MovedFrom;
+        }
+
+        // A weekly course that moves a week back also meets on its former first day, but it ends earlier.
+        var keepsFirstDay = after.Contains(before[0]) && after[^1] >= before[^1];
+        var dropsFirstDay = after.Length < before.Length && before.Contains(after[0]);
+        if (times.Starts == Times.Starts || keepsFirstDay || dropsFirstDay)
+        {
+            var isBack = after.Except(before).Any(it => it == Facts.MovedFrom);
+            return isBack ? null : Facts.MovedFrom;
+        }
+
+        return times.Starts == Facts.MovedFrom ? null : Times.Starts;
+    }
+
     /// <summary>The times and the programme after a change.</summary>
     public Outcome<ActivityFacts> Rescheduled(ShapeChange change, bool needsComingDay, DateTimeOffset now)
     {

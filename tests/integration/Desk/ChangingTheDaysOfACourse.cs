@@ -18,6 +18,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
 
     [Theory]
     [InlineData("start-2099-03-19=17:00&senere-dager=on", "19.3 17-20, 26.3 17-20, 2.4 17-20")]
+    [InlineData("start-2099-03-19=17:00&slutt-2099-03-19=19:00&senere-dager=on", "19.3 17-19, 26.3 17-19, 2.4 17-19")]
     [InlineData("start-2099-03-26=21:00&slutt-2099-03-26=01:00&senere-dager=on", "19.3 18-20, 26.3 21-1, 2.4 21-1")]
     [InlineData("slutt-2099-03-19=21:00", "19.3 18-21, 26.3 18-20, 2.4 18-20")]
     [InlineData("dag-2099-03-19=2099-03-24&slutt-2099-03-26=19:00&senere-dager=on", "24.3 18-20, 31.3 18-19, 7.4 18-19")]
@@ -50,6 +51,43 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         Says(message);
         Assert.Equal(Fields(typed)[0].Value, Typist.ValueOf(staff, Fields(typed)[0].Name)?.Trim());
         Assert.Equal(Unchanged, await Agenda());
+    }
+
+    [Theory]
+    [InlineData(false, "dag-ny=2099-03-12")]
+    [InlineData(false, "dag-2099-03-26=2099-03-17")]
+    [InlineData(false, "program=26.3. 18–20 B\n2.4. 18–20 C")]
+    [InlineData(false, "dag-2099-03-19=2099-03-17", "dag-ny=2099-03-19")]
+    [InlineData(false, "dag-2099-03-19=2099-03-17", "dag-2099-03-17=2099-03-19")]
+    [InlineData(true, "dag-2099-03-19=2099-03-17", "dag-ny=2099-03-10")]
+    [InlineData(true, "dag-2099-03-19=2099-03-12&senere-dager=on")]
+    [InlineData(true, "start-2099-03-19=17:00")]
+    public async Task the_page_says_moved_only_if_the_first_day_has_moved(bool isMoved, params string[] saves)
+    {
+        await Publish();
+        foreach (var typed in saves)
+        {
+            await staff.Press("Lagre", Fields(typed));
+            Says("Lagret");
+        }
+
+        await staff.Follow("Vis på nettstedet");
+
+        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra"));
+        Assert.Equal(isMoved, staff.Text.Contains("Flyttet fra torsdag 19. mars 2099 kl. 18."));
+    }
+
+    [Fact]
+    public async Task a_course_in_a_past_year_asks_first_and_invites_nobody()
+    {
+        await Publish(("fra", "2020-03-05T18:00"), ("adgang", "WalkIn"));
+        Says("Starten har allerede vært");
+
+        await staff.Press("Ja, det stemmer");
+        await staff.Follow("Vis på nettstedet");
+
+        Says("Dette er over");
+        Assert.DoesNotContain("Bare kom", staff.Text, StringComparison.Ordinal);
     }
 
     [Theory, InlineData("Ja, det stemmer", "9.4"), InlineData("Nei, hopp over fridagene", "16.4")]

@@ -6,6 +6,30 @@ namespace NetworkBackend.Tests.Restores;
 
 public class RestoringAMovedActivity
 {
+    [Fact, Trait("Size", "long")]
+    public async Task a_course_says_ring_first_until_staff_have_entered_its_next_start()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        var owner = await server.Gateway.Centre();
+        var activity = await server.Activity(owner, days: 10);
+        string[] days = [RestartedServer.Day(10), RestartedServer.Day(17)];
+        var programme = days.Select(it => new { starts = $"{it}T14:00", ends = $"{it}T16:00", title = "Økt" }).ToList();
+        await server.Do("POST", $"{activity}/shape", new { to = "physical", programme[^1].ends, reason = "Mer tid" });
+        await server.Do("PATCH", activity, new { programme });
+        await server.Enter(activity, "kari");
+        await server.BackUp();
+        await server.Do("PATCH", activity, new { place = "Elverum" });
+        await server.Restore();
+        Assert.Contains("schedule-lost", await server.Text(activity), StringComparison.Ordinal);
+        using var staff = await Visitor.For(server.Gateway, owner);
+        await staff.Follow("Fagdag");
+        await staff.Follow("Legg inn tid og sted på nytt");
+
+        await staff.ChangeActivity("Flom", ($"start-{days[0]}", "14:00"), ("sted", "Elverum"));
+
+        Assert.DoesNotContain("schedule-lost", await server.Text(activity), StringComparison.Ordinal);
+    }
+
     [Theory, OnDatabases]
     public async Task says_ring_first_until_staff_have_entered_time_and_place(DatabaseKind kind)
     {
