@@ -12,9 +12,9 @@ internal static class OutageWords
             "Nettstaden har ein feil akkurat no.",
             "The site has a fault just now."];
         public string OnlyDoors => words[
-            "Du ser bare hvor du kan gå, og hvem du kan ringe.",
-            "Du ser berre kvar du kan gå, og kven du kan ringje.",
-            "You can only see where to go, and who to ring."];
+            "Du ser bare adresser, telefon og tider. Grupper og kafeer kan være i gang selv om det står stengt.",
+            "Du ser berre adresser, telefon og tider. Grupper og kafear kan vere i gang sjølv om det står stengt.",
+            "You only see addresses, numbers and hours. Groups and cafés may be on even where it says closed."];
         public string RingFirstNow => words["Ring først.", "Ring først.", "Ring first."];
         public string NobodyKnowsWhatIsOpen => words[
             "Nettstedet har en feil, så vi vet ikke sikkert hva som er åpent.",

@@ -44,7 +44,7 @@ public class ShowingDoorsDuringAnOutage
     public Task closes_doors_on_time_asks_to_ring_after_a_day_and_ends_with_the_outage(DatabaseKind kind) => During(kind, Fault.Refuses, async gateway =>
     {
         gateway.Step(TimeSpan.FromHours(7));
-        Has(await Copied(gateway, "/"), "Stengt nå. Åpner i morgen kl.\u00a08");
+        Has(await Copied(gateway, "/"), "Stengt nå. Åpner i morgen kl.\u00a08", "kafeer kan være i gang");
         gateway.Step(TimeSpan.FromHours(16.5));
         Has(await Copied(gateway, "/sentre/hamar"), Open, Notice);
 
