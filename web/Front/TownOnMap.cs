@@ -18,6 +18,10 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     /// <summary>How far a name reaches from its point.</summary>
     private const int NameWidth = 95;
 
+    /// <summary>People find their way by these, so a neighbour must not take their room.</summary>
+    private static readonly FrozenSet<string> cities = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase, "Oslo", "Bergen", "Trondheim", "Stavanger", "Kristiansand", "Bodø", "Tromsø");
+
     private static readonly FrozenDictionary<string, (int X, int Y)> known = new Dictionary<string, (int, int)>(StringComparer.OrdinalIgnoreCase)
     {
         ["Alta"] = (202, 32), ["Arendal"] = (43, 272), ["Asker"] = (68, 244), ["Bergen"] = (4, 229), ["Bodø"] = (120, 90), ["Borkenes"] = (137, 59),
@@ -46,7 +50,8 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     {
         List<TownOnMap> towns = [];
         foreach (var town in doors.Where(it => it.Town is not null && known.ContainsKey(it.Town)).GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
-            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.State == DoorState.Open))).OrderByDescending(it => it.IsOpen))
+            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.State == DoorState.Open)))
+            .OrderByDescending(it => it.IsOpen).ThenByDescending(it => cities.Contains(it.Name)))
         {
             var hasRoom = !towns.Any(it => it.HasName && Math.Abs(it.Y - town.At.Y) < LineHeight);
             if (!town.IsOpen && towns.Any(it => Math.Abs(it.X - town.At.X) + Math.Abs(it.Y - town.At.Y) < LineHeight * 1.5 || it.IsNameOver(town.At)))

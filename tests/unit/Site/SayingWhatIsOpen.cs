@@ -72,6 +72,10 @@ public class SayingWhatIsOpen
         Assert.Equal([("Tromsø", false), ("Hamar", true)], towns.Select(it => (it.Name, it.IsOpen)));
     }
 
+    [Fact]
+    public void a_city_keeps_its_place_on_the_map_beside_a_smaller_town() =>
+        Assert.Equal("Oslo", TownOnMap.All([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name);
+
     private static DoorDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 
     /// <summary>The time of day stays on one line with its word.</summary>
