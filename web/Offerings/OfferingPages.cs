@@ -99,7 +99,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             centres = [.. (near ?? await grains.DoorQueries.Now(now, cancellation)).Select(it => it.Centre)];
         }
 
-        return await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
+        return centres.IsEmpty ? [] : await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
     }
 
     private async Task<Outcome<SitePage>> One(SiteContext at, OfferingId id, PageQuery query, CancellationToken cancellation)

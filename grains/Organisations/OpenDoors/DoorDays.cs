@@ -53,9 +53,9 @@ internal static class DoorDays
             : (DoorState.OpensLater, opening, next, opening.Opens);
     }
 
-    /// <summary>The openings of a day that are not over, if people can walk in.</summary>
-    public static ImmutableArray<Opening> LeftOn(CentreHours? hours, DateOnly date, DateTimeOffset now) =>
-        hours is { Visits: Visits.WalkIn } ? On(hours, date).Openings.RemoveAll(it => it.Closes <= now) : [];
+    /// <summary>The openings of a day, if people can walk in.</summary>
+    public static ImmutableArray<Opening> WalkInHours(CentreHours? hours, DateOnly date) =>
+        hours is { Visits: Visits.WalkIn } ? On(hours, date).Openings : [];
 
     /// <summary>The seven days from one on.</summary>
     public static ImmutableArray<DoorDay> Week(CentreHours hours, DateOnly from) =>

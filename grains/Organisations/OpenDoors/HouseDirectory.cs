@@ -1,5 +1,8 @@
+using System.Collections.Concurrent;
 using System.Collections.Frozen;
+using System.Collections.Immutable;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.OpenDoors;
 
@@ -15,6 +18,11 @@ internal interface IHouseSource
 internal sealed class HouseDirectory(
     IEnumerable<House> houses, Func<DateTimeOffset, IReadOnlyDictionary<OrganisationId, WalkInItem>> walkInsAt)
 {
+    private const int DaysKept = 7;
+
+    /// <summary>For the coming week. For a Sunday, each page asks all centres without finding one open.</summary>
+    private readonly ConcurrentDictionary<(OrganisationId Centre, DateOnly Day), ImmutableArray<Opening>> hours = new();
+
     private Street? street;
 
     public FrozenDictionary<OrganisationId, House> Houses { get; } = houses.ToFrozenDictionary(it => it.Id);
@@ -33,9 +41,20 @@ internal sealed class HouseDirectory(
     }
 
     /// <summary>Those of some centres that are open on a day, in the given order.</summary>
-    public IEnumerable<OpenHouse> OpenOn(DateOnly day, IEnumerable<OrganisationId> centres, DateTimeOffset now) =>
-        from centre in centres
-        let openings = DoorDays.LeftOn(Houses.GetValueOrDefault(centre)?.Hours, day, now)
-        where !openings.IsEmpty
-        select new OpenHouse(centre, new(day, openings, Reason: null));
+    public IEnumerable<OpenHouse> OpenOn(DateOnly day, IEnumerable<OrganisationId> centres, DateTimeOffset now)
+    {
+        var isKept = day.DayNumber - Oslo.DayOf(now).DayNumber is >= 0 and < DaysKept;
+        foreach (var centre in centres.Where(Houses.ContainsKey))
+        {
+            var openings = isKept ? hours.GetOrAdd((centre, day), HoursOf) : HoursOf((centre, day));
+            var left = openings.RemoveAll(it => it.Closes <= now);
+            if (!left.IsEmpty)
+            {
+                yield return new(centre, new(day, left, Reason: null));
+            }
+        }
+    }
+
+    private ImmutableArray<Opening> HoursOf((OrganisationId Centre, DateOnly Day) key) =>
+        DoorDays.WalkInHours(Houses[key.Centre].Hours, key.Day);
 }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.OpenDoors;
+using NetworkBackend.Places;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Layout;
 using NetworkBackend.Web.Words;
@@ -23,5 +24,26 @@ public class ListingManyDoors
 
         Assert.Equal(shown, page.Content.AsSpan().Count("/sentre/huset"));
         Assert.Equal(shown < doors, page.Content!.Contains("All centres and opening hours", StringComparison.Ordinal));
+    }
+
+    [Theory, InlineData(-1, false), InlineData(1, true)]
+    public async Task a_distant_open_centre_is_suggested_only_until_a_near_cafe_begins(int hours, bool isSuggested)
+    {
+        var now = TestClock.OrdinaryDay;
+        WalkInItem cafe = new(
+            now.AddHours(hours), now.AddHours(3), [new("nb", "<b>Kaffe", "")], ForWhom: [], new("huset"),
+            new("off-k3v9x2m7q4w83"), Activity: null);
+        Door closed = new(
+            new("huset"), DoorState.ClosedToday, Opening: null, Next: null, now, "Hamar", Address: null,
+            Telephone: null, Distance: 1);
+        var near = Whereabouts.Sought("Hamar")!.With(
+            [closed with { WalkIn = cafe }, closed, closed, closed with { State = DoorState.Open, Distance = 90 }]);
+        using PageRenderer renderer = new(NullLoggerFactory.Instance);
+
+        var page = await renderer.Render<CentresPage>(
+            new(SiteWords.Bokmal, "", "/sentre", now), new ShownCentres("Hamar", near, near.Doors));
+
+        Assert.Contains("&lt;b&gt;Kaffe</a>, i dag kl.", page.Content, StringComparison.Ordinal);
+        Assert.Equal(isSuggested, page.Content!.Contains("Nærmeste som er åpent", StringComparison.Ordinal));
     }
 }

@@ -62,6 +62,16 @@ public class WalkingIntoAClosedHouse
         Assert.Null(doors[1].WalkIn);
     }
 
+    [Fact]
+    public void remembered_hours_still_end_at_closing_time()
+    {
+        var directory = new AgendaSources([house], [], []).Directory;
+
+        Assert.Single(directory.OpenOn(Monday, [other.Id, house.Id], At(Monday, 14)));
+        Assert.Empty(directory.OpenOn(Monday, [house.Id], At(Monday, 15)));
+        Assert.Single(directory.OpenOn(Tuesday, [house.Id], At(Monday, 15)));
+    }
+
     [Theory]
     [InlineData(0, 14, Visits.WalkIn, true), InlineData(0, 15, Visits.WalkIn, false)]
     [InlineData(1, 8, Visits.RingFirst, false), InlineData(5, 8, Visits.WalkIn, false)]
