@@ -14,7 +14,9 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     public const string DamagedSuffix = ".damaged";
 
     /// <exception cref="StartRefusedException">The backup failed, and its incomplete folder was deleted.</exception>
-    public async Task Make(string folder, bool withSecrets, Action<string> say, CancellationToken cancellation)
+    public async Task Make(
+        string folder, bool withSecrets, Action<string> say, CancellationToken cancellation,
+        DateTimeOffset? logicalTime = null)
     {
         var whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
         if (Path.Exists(whole))
@@ -27,7 +29,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         try
         {
             var journal = await Fill(part, began, withSecrets, say, cancellation);
-            Durable.Move(part, whole);
+            Finish(part, whole, logicalTime);
             say(FormattableString.Invariant($"Backup of {journal.Events} events, up to position {journal.Position}: {whole}"));
             say(withSecrets
                 ? "It contains journal.key and keys.secret. Anybody who has them can forge the event log: store the backup where nobody else can read it."
@@ -36,7 +38,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         catch (StartRefusedException error) when (error.InnerException is InvalidDataException && !Path.Exists(whole + DamagedSuffix))
         {
             // It has all that was written since the last whole backup.
-            Durable.Move(part, whole + DamagedSuffix);
+            Finish(part, whole + DamagedSuffix, logicalTime);
             throw new StartRefusedException(
                 $"The event log in the copy is not intact, so it is no backup. It is kept as '{whole}{DamagedSuffix}': run --verify.", error);
         }
@@ -51,6 +53,17 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         }
 
         await Note(began, say);
+    }
+
+    /// <summary>Gives the folder its name and, among regular backups, its <see cref="BackupOrder"/>.</summary>
+    private static void Finish(string part, string name, DateTimeOffset? logicalTime)
+    {
+        if (logicalTime is { } time)
+        {
+            BackupOrder.Write(part, time);
+        }
+
+        Durable.Move(part, name);
     }
 
     /// <summary>Records the time of the backup for the metric. The backup is valid without it.</summary>

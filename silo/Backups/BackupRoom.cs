@@ -52,7 +52,17 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
     /// <param name="newest">The backup that was just made. It is valid even if this fails.</param>
     /// <param name="toCome">The number of backups that will be added before the first is deleted for its age.</param>
     /// <param name="cancellation">Interrupts it.</param>
-    public Task Forecast(DirectoryInfo newest, int toCome, CancellationToken cancellation) => Try(async () =>
+    public Task Forecast(DirectoryInfo newest, int toCome, CancellationToken cancellation) =>
+        Try(async () => await Store(await Shortfall(newest, toCome, cancellation)));
+
+    /// <summary>The same after a backup that is no regular one. A warning about the regular ones stays.</summary>
+    public Task ForecastSingle(DirectoryInfo backup, CancellationToken cancellation) => Try(async () =>
+    {
+        var shortfall = await Shortfall(backup, toCome: 1, cancellation);
+        await copy.Note(database => BackupShortfall.WriteSingle(database, shortfall));
+    });
+
+    private async Task<long> Shortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation)
     {
         long shortfall = 0;
         if (measure(newest.FullName) is { } disk)
@@ -67,8 +77,8 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
             say($"The disk lacks {Megabytes(shortfall)} MB for the coming backups: make room, or keep fewer.");
         }
 
-        await Store(shortfall);
-    });
+        return shortfall;
+    }
 
     /// <summary>What should stay free for the server's own writes.</summary>
     private static long Reserve(DiskSpace disk) => Math.Min(disk.Size / 20, LargestReserve);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using NetworkBackend.Silo.Storage;
 
@@ -28,35 +27,37 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
             interrupted.Delete(recursive: true);
         }
 
-        var name = NameAt(clock.GetUtcNow());
-        await room.Make([.. Newest(Folders(folder, Complete()), name)], cancellation);
+        var now = clock.GetUtcNow();
+        var path = Path.Combine(folder, BackupOrder.NameAt(now));
+        var logicalTime = BackupOrder.Next(Copies(folder), now);
+        await room.Make(Newest(folder, now), cancellation);
         try
         {
-            await backup.Make(Path.Combine(folder, name), withSecrets, say, cancellation);
+            await backup.Make(path, withSecrets, say, cancellation, logicalTime);
         }
         finally
         {
             // A damaged copy is worth keeping only until there is a newer one of any kind.
-            var all = Newest([.. Folders(folder, Complete()), .. Folders(folder, Damaged())], name + Backup.DamagedSuffix);
+            var all = BackupOrder.NewestFirst(Copies(folder), now);
             foreach (var old in all.Skip(1).Where(it => Damaged().IsMatch(it.Name)))
             {
                 old.Delete(recursive: true);
             }
         }
 
-        foreach (var old in Newest(Folders(folder, Complete()), name).Skip(kept))
+        foreach (var old in Newest(folder, now).Skip(kept))
         {
             old.Delete(recursive: true);
             say($"Deleted the old backup {old.FullName}");
         }
 
         var toCome = kept + 1 - Folders(folder, Complete()).Length;
-        await room.Forecast(new(Path.Combine(folder, name)), toCome, cancellation);
+        await room.Forecast(new(path), toCome, cancellation);
     }
 
     /// <summary>The path of the newest backup in a folder, also if its files are damaged; null if there is none.</summary>
     public static string? NewestIn(string folder, DateTimeOffset now) =>
-        Directory.Exists(folder) ? Newest(Folders(folder, Complete()), NameAt(now)).FirstOrDefault()?.FullName : null;
+        Directory.Exists(folder) && Newest(folder, now) is [var newest, ..] ? newest.FullName : null;
 
     /// <summary>The folder itself if it is a backup or has none, and otherwise the newest whole backup in it.</summary>
     /// <exception cref="StartRefusedException">None of its backups is whole.</exception>
@@ -67,16 +68,16 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
             return folder;
         }
 
-        var whole = await Manifest.FirstWhole(Newest(Folders(folder, Complete()), NameAt(now)), say, cancellation);
+        var whole = await Manifest.FirstWhole(Newest(folder, now), say, cancellation);
         return whole?.FullName ?? throw new StartRefusedException(
             $"None of the backups in '{folder}' is whole: fetch one from your other copy.");
     }
 
-    private static string NameAt(DateTimeOffset time) => time.ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
+    private static IReadOnlyList<DirectoryInfo> Newest(string folder, DateTimeOffset now) =>
+        BackupOrder.NewestFirst(Folders(folder, Complete()), now);
 
-    /// <summary>The new backup first. Names from the future come from a wrong clock and count as the oldest: otherwise they would never be deleted.</summary>
-    private static IEnumerable<DirectoryInfo> Newest(IEnumerable<DirectoryInfo> all, string now) =>
-        all.OrderByDescending(it => string.CompareOrdinal(it.Name, now) <= 0).ThenByDescending(it => it.Name, StringComparer.Ordinal);
+    private static DirectoryInfo[] Copies(string folder) =>
+        [.. Folders(folder, Complete()), .. Folders(folder, Damaged())];
 
     private static DirectoryInfo[] Folders(string folder, Regex name) =>
         [.. new DirectoryInfo(folder).EnumerateDirectories().Where(it => name.IsMatch(it.Name))];

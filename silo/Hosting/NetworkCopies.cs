@@ -21,7 +21,7 @@ public static class NetworkCopies
         Try("The backup failed", async () =>
         {
             await BackupOf(settings).Make(folder, withSecrets, say, CancellationToken.None);
-            await Room(settings, say).Forecast(new(folder), toCome: 1, CancellationToken.None);
+            await Room(settings, say).ForecastSingle(new(folder), CancellationToken.None);
         });
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>

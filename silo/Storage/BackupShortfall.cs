@@ -11,26 +11,37 @@ namespace NetworkBackend.Silo.Storage;
 /// </summary>
 internal static class BackupShortfall
 {
-    private const string Name = "backup-shortfall";
+    private const string Regular = "backup-shortfall";
+    private const string Latest = "latest-backup-shortfall";
 
-    public static Task Write(IDatabase database, long bytes) => database.Write(async session =>
-    {
-        await session.Execute($"""
-            INSERT INTO installation (name, value) VALUES ({Name}, {bytes.ToString(CultureInfo.InvariantCulture)})
-            ON CONFLICT (name) DO UPDATE SET value = excluded.value
-            """);
-        await session.Commit();
-        return true;
-    });
+    /// <summary>Stores what a regular backup measured, in place of all earlier figures.</summary>
+    public static Task Write(IDatabase database, long bytes) => Set(database, [Regular, Latest], bytes);
+
+    /// <summary>Keeps the regular backups' figure: a single backup knows neither their disk nor their number.</summary>
+    public static Task WriteSingle(IDatabase database, long bytes) => Set(database, [Latest], bytes);
 
     /// <summary>0 if there is room, and while other programs make the backups.</summary>
     public static async Task<long> Read(IDatabase database, CancellationToken cancellation)
     {
         var query = Statement.Of($"""
-            SELECT CAST(value AS bigint) AS bytes FROM installation WHERE name = {Name}
+            SELECT CAST(value AS bigint) AS bytes FROM installation WHERE name IN ({Regular}, {Latest})
               AND NOT EXISTS (SELECT 1 FROM installation WHERE name = {MaintenanceGrain.BackupsElsewhere})
             """);
         var stored = await database.Read(query, row => row.Long("bytes"), cancellation);
-        return stored.FirstOrDefault();
+        return stored.DefaultIfEmpty().Max();
     }
+
+    private static Task<bool> Set(IDatabase database, string[] names, long bytes) => database.Write(async session =>
+    {
+        foreach (var name in names)
+        {
+            await session.Execute($"""
+                INSERT INTO installation (name, value) VALUES ({name}, {bytes.ToString(CultureInfo.InvariantCulture)})
+                ON CONFLICT (name) DO UPDATE SET value = excluded.value
+                """);
+        }
+
+        await session.Commit();
+        return true;
+    });
 }

@@ -198,6 +198,74 @@ public sealed class KeepingBackups : IAsyncLifetime
         Assert.Equal(["01", "02"], Days);
     }
 
+    [Theory, InlineData(-1), InlineData(-25), InlineData(-24 * 400), InlineData(24 * 400)]
+    public async Task a_jump_of_the_clock_does_not_cost_the_newest_backup_on_a_full_disk(int hours)
+    {
+        await Add(kept: 7);
+        await NextNight(kept: 7);
+        diskSize = (long)(1.25 * Used);
+        clock.Step(TimeSpan.FromHours(hours));
+
+        await Add(kept: 7);
+
+        Assert.Contains("2026-03-02T02-15-00Z", There);
+        Assert.DoesNotContain("2026-03-01T02-15-00Z", There);
+    }
+
+    [Fact]
+    public async Task a_backup_from_a_slow_clock_is_still_the_newest_when_the_clock_is_right()
+    {
+        await Add(kept: 2);
+        clock.Step(TimeSpan.FromDays(-365));
+        await NextNight(kept: 2);
+        clock.Step(TimeSpan.FromDays(365));
+
+        var chosen = await RegularBackups.Choose(folder, clock.GetUtcNow(), output.Add, default);
+        await NextNight(kept: 2);
+
+        Assert.Equal("2025-03-02T02-15-00Z", Path.GetFileName(chosen));
+        Assert.Equal(["2025-03-02T02-15-00Z", "2026-03-03T02-15-00Z", "network.lock"], There);
+    }
+
+    [Fact]
+    public async Task backups_without_a_readable_order_are_ordered_by_name()
+    {
+        await Add(kept: 3);
+        await NextNight(kept: 3);
+        await NextNight(kept: 3);
+        File.Delete(Path.Combine(folder, "2026-03-02T02-15-00Z", BackupOrder.FileName));
+        await File.WriteAllTextAsync(Path.Combine(folder, "2026-03-03T02-15-00Z", BackupOrder.FileName), "?");
+
+        await NextNight(kept: 3);
+
+        Assert.Equal(["02", "03", "04"], Days);
+    }
+
+    [Fact]
+    public async Task a_single_backup_on_a_large_disk_keeps_the_nightly_warning()
+    {
+        await Add(kept: 7);
+        diskSize = 4 * Used;
+        await NextNight(kept: 7);
+
+        await ForecastSingle(free: 100 * Used);
+
+        Assert.True(await Shortfall() > 0);
+    }
+
+    [Fact]
+    public async Task the_warning_of_a_single_backup_ends_with_any_backup_that_has_room()
+    {
+        await ForecastSingle(free: 1);
+        Assert.True(await Shortfall() > 0);
+        await Add(kept: 7);
+        Assert.Equal(0, await Shortfall());
+
+        await ForecastSingle(free: 1);
+        await ForecastSingle(free: 100 * Used);
+        Assert.Equal(0, await Shortfall());
+    }
+
     [PostgresFact]
     public async Task a_dump_of_random_bytes_is_within_its_estimate()
     {
@@ -217,6 +285,13 @@ public sealed class KeepingBackups : IAsyncLifetime
     {
         await using var reached = OpenStorage.Reach(database!.Options);
         return await BackupShortfall.Read(reached, default);
+    }
+
+    private Task ForecastSingle(long free)
+    {
+        Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
+        BackupRoom room = new(new SqliteCopy(database.Options, secrets), _ => new(free, free), output.Add);
+        return room.ForecastSingle(new(folder), default);
     }
 
     private Task NextNight(int kept)

@@ -26,11 +26,11 @@ internal static class MaintenanceWords
             "Without a backup, everything can be lost. Run the server with --backup-to every night."];
         public string BackupsLackRoom(long megabytes) => words[
             $"Disken mangler {megabytes} MB til de neste sikkerhetskopiene. "
-                + "Skaff mer plass, eller behold færre kopier. Serveren måler på nytt ved neste kopi.",
+                + "Skaff mer plass, eller behold færre kopier. Serveren måler på nytt ved neste faste kopi.",
             $"Disken manglar {megabytes} MB til dei neste tryggingskopiane. "
-                + "Skaff meir plass, eller ta vare på færre kopiar. Tenaren måler på nytt ved neste kopi.",
+                + "Skaff meir plass, eller ta vare på færre kopiar. Tenaren måler på nytt ved neste faste kopi.",
             $"The disk lacks {megabytes} MB for the coming backups. "
-                + "Make more room, or keep fewer backups. The server measures again at the next backup."];
+                + "Make more room, or keep fewer backups. The server measures again at the next regular backup."];
         public string BackupIsOld => words[
             "Serveren har ikke tatt sikkerhetskopi de siste to døgnene.",
             "Tenaren har ikkje teke tryggingskopi dei siste to døgna.",

@@ -1,0 +1,61 @@
+using System.Globalization;
+using NetworkBackend.Silo.Storage;
+
+namespace NetworkBackend.Silo.Backups;
+
+/// <summary>
+/// The order in which regular backups were made. Their names come from a clock that can be set back, so each also
+/// stores a logical time, which only rises. It is outside the manifest, which earlier releases read strictly.
+/// </summary>
+internal static class BackupOrder
+{
+    public const string FileName = "order";
+
+    private const string Format = "yyyy-MM-dd'T'HH-mm-ss'Z'";
+
+    public static string NameAt(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
+
+    /// <summary>The logical time of a new backup: the clock's, unless another backup has reached that.</summary>
+    public static DateTimeOffset Next(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
+        backups.Select(it => (Stored(it) ?? Named(it)).AddSeconds(1)).Append(now).Max();
+
+    public static void Write(string backup, DateTimeOffset logicalTime) =>
+        PrivateFile.Write(Path.Combine(backup, FileName), NameAt(logicalTime));
+
+    public static IReadOnlyList<DirectoryInfo> NewestFirst(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
+        [.. backups.OrderByDescending(it => SortKey(it, now)).ThenByDescending(it => it.Name, StringComparer.Ordinal)];
+
+    private static DateTimeOffset SortKey(DirectoryInfo backup, DateTimeOffset now)
+    {
+        if (Stored(backup) is { } stored)
+        {
+            return stored;
+        }
+
+        // A backup from before 0.8.0 has only its name. One from the future is taken to come from a wrong clock.
+        var named = Named(backup);
+        return named <= now ? named : DateTimeOffset.MinValue;
+    }
+
+    private static DateTimeOffset Named(DirectoryInfo backup) =>
+        Parse(Path.GetFileNameWithoutExtension(backup.Name)) ?? DateTimeOffset.MinValue;
+
+    private static DateTimeOffset? Stored(DirectoryInfo backup)
+    {
+        try
+        {
+            return Parse(File.ReadAllText(Path.Combine(backup.FullName, FileName)).Trim());
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private static DateTimeOffset? Parse(string text)
+    {
+        var isTime = DateTimeOffset.TryParseExact(
+            text, Format, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
+        return isTime ? time : null;
+    }
+}
