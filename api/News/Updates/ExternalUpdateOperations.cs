@@ -38,6 +38,9 @@ internal static class ExternalUpdateOperations
         withdrawn or erased that update, if they wrote the same news here, or if it is published and you send a draft.
         Relative links in the texts are resolved against `originalUrl`.
 
+        With `"publish": false`, your own published post is still corrected at once. If you have deleted it, or send it
+        under a new id, the draft is `ignored`.
+
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
         that has removed the update is left out. If you send back what you read, give `files` as ids, and add
         `"publish": false` to keep a draft.

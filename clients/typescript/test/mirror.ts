@@ -9,14 +9,20 @@ export async function mirror(client: NetworkClient, owner: string, posts: Post[]
   const report = (id: string) => (error: unknown) => failures.push(`Post ${id}: ${error}`);
 
   // Deletions come first, because somebody may have asked for them.
-  for await (const { externalId } of client.externalUpdates.list(owner)) {
-    if (posts.some((post) => post.id === externalId)) continue;
-    await client.externalUpdates.delete(owner, externalId).catch(report(externalId));
-  }
+  await deleteMissing({ locked: false });
   for (const post of posts) {
     await send(post).catch(report(post.id));
   }
+  // What staff have edited cannot return, so it waits in case it has only got a new id.
+  await deleteMissing({ locked: true });
   if (failures.length > 0) throw new Error(failures.join("\n"));
+
+  async function deleteMissing(only: { locked: boolean }) {
+    for await (const { externalId, locked } of client.externalUpdates.list(owner)) {
+      if (locked !== only.locked || posts.some((post) => post.id === externalId)) continue;
+      await client.externalUpdates.delete(owner, externalId).catch(report(externalId));
+    }
+  }
 
   async function send({ id, title, body, url, date, image }: Post) {
     const picture =

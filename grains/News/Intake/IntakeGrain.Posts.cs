@@ -25,27 +25,22 @@ internal sealed partial class IntakeGrain
             // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
             await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, written.Id, cancellation);
         }
+        else if (match.Copy is { IsLive: true } twin && twin.Id != update && twin.WasMirroredAs(update))
+        {
+            // Both ids are in use. This one gets its own update once their words differ.
+            if (twin.History.Update.IsLocked || await posts.HasText(twin, original, cancellation))
+            {
+                return Ignored(twin);
+            }
+        }
         else if (match.Copy is { } copy)
         {
+            if (!await TryClaim(command.By, match, post, original, cancellation))
+            {
+                return Ignored(copy);
+            }
+
             target = copy.Id;
-            var isBlocked = copy.IsMirrored && !copy.IsMirroredAs(update) && copy.BlocksAddress(isPostListed: false);
-            if (isBlocked && !copy.HasDateOf(original))
-            {
-                // It may be another post. An alias would block it at every address, and let its deletion hit this one.
-                return new ExternalUpdate(copy.View, IsLocked: true, MirrorResult.Ignored);
-            }
-
-            // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
-            await Remember(match, update, command.By, cancellation);
-            if (!copy.IsMirroredAs(update))
-            {
-                if (copy.IsErased || isBlocked)
-                {
-                    return new ExternalUpdate(copy.View, IsLocked: true, MirrorResult.Ignored);
-                }
-
-                await GrainFactory.Update(target).AssignExternalId(command.By, post.ExternalId, update, cancellation);
-            }
         }
 
         var outcome = await GrainFactory.Update(target).Mirror(command, post, cancellation);
@@ -87,7 +82,7 @@ internal sealed partial class IntakeGrain
             return UpdateRefusals.NotFound;
         }
 
-        var isIgnored = copy.IsMirrored && copy.BlocksAddress(isPostListed: false);
+        var isIgnored = copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksAddress(isPostListed: false);
         if (!copy.IsMirroredAs(update) && !isIgnored)
         {
             // The post lives on under a new id, or was erased before the mirror came.
@@ -117,6 +112,49 @@ internal sealed partial class IntakeGrain
         {
             Texts = content.Texts,
         };
+
+    private static ExternalUpdate Ignored(PostCopy copy) =>
+        new(copy.View, copy.History.Update.IsLocked, MirrorResult.Ignored);
+
+    /// <summary>Gives the matched update the post's external id. False if the post must be ignored instead.</summary>
+    private async Task<bool> TryClaim(
+        Caller by, PostMatch match, ExternalPost post, OriginalPost original, CancellationToken cancellation)
+    {
+        var copy = match.Copy!;
+        var hasOtherId = copy.IsMirrored && !copy.IsMirroredAs(original.Update);
+        var isReleasedByOtherId = hasOtherId && copy.History.IsReleased && copy.Writer == PostWriter.Mirror;
+        if (isReleasedByOtherId && !post.Draft.Publish)
+        {
+            // With the id, the next draft would count as a correction.
+            return false;
+        }
+
+        var isBlocked = hasOtherId && copy.BlocksAddress(isPostListed: false);
+        if (isBlocked && !copy.HasDateOf(original))
+        {
+            // It may be another post. An alias would block it at every address, and let its deletion hit this one.
+            return false;
+        }
+
+        // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
+        await Remember(match, original.Update, by, cancellation);
+        if (copy.IsMirroredAs(original.Update))
+        {
+            return true;
+        }
+
+        if (copy.IsErased || (isBlocked && !await HasMoved()))
+        {
+            return false;
+        }
+
+        await GrainFactory.Update(copy.Id).AssignExternalId(by, post.ExternalId, original.Update, cancellation);
+        return true;
+
+        // What staff have edited follows the new id too, so that deleting the old one does not withdraw it.
+        async Task<bool> HasMoved() =>
+            copy.IsLive && await posts.HasNewId(copy, original, PostWriter.Mirror, cancellation);
+    }
 
     /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
     private async Task Remember(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)

@@ -23,6 +23,10 @@ internal sealed record KnownItem(UpdateId Update, SourceId? Source, UpdateState 
     public bool IsOwn => Source is null;
 
     public bool HasTitle(string title) => Fingerprint.Normal(title) == Fingerprint.Normal(Saying.Title);
+
+    /// <summary>True if title and text have the same letters and digits, whatever their markup.</summary>
+    public bool HasWordsOf(UpdateText text) =>
+        Fingerprint.Normal(KnownItems.Saying(text.Title, text.Body).Whole) == Fingerprint.Normal(Saying.Whole);
 }
 
 /// <summary>Looks up a centre's updates, and the keys of the imported ones.</summary>
@@ -60,6 +64,18 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
               AND EXISTS (SELECT 1 FROM update_variant v WHERE v.update_id = e.id AND v.hash = {hash})
             """,
             row => new UpdateId(row.Text("id")), cancellation);
+
+    /// <summary>All texts with this title that the centre's locked mirrored updates have had.</summary>
+    public Task<ImmutableArray<KnownItem>> LockedWithTitle(
+        OrganisationId centre, string title, CancellationToken cancellation) => readModel.Query(
+        $"""
+        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
+          c.body AS body
+        FROM external_update e JOIN update_row u ON u.id = e.id
+        JOIN content c ON c.stream = 'update/u:' || e.id AND NOT c.redacted
+        WHERE e.owner = {centre.Value} AND e.locked AND c.title = {title}
+        """,
+        Read, cancellation);
 
     /// <summary>What staff wrote and published around a time, with one entry for each language.</summary>
     public Task<ImmutableArray<(KnownItem Item, string? OriginalUrl)>> WrittenAround(

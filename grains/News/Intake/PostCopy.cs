@@ -39,6 +39,10 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     /// <summary>True if a mirror knows it by the external id from which this id is derived.</summary>
     public bool IsMirroredAs(UpdateId derived) => IsMirrored && (History.Update.External!.Alias ?? Id) == derived;
 
+    /// <summary>True if a mirror knew it by that external id, until another id took it over.</summary>
+    public bool WasMirroredAs(UpdateId derived) =>
+        IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.Aliases.Contains(derived));
+
     /// <summary>True if no new post may come in at its address: that could bring back what staff took away.</summary>
     public bool BlocksAddress(bool isPostListed) =>
         TakesOthersAlong

@@ -56,10 +56,42 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         OriginalPost post, ImmutableArray<string> steps, CancellationToken cancellation) =>
         lost.IsRemoved($"update/u:{post.Update}", steps, HashesOf(post), cancellation);
 
-    private static IEnumerable<string> HashesOf(OriginalPost post)
+    /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
+    public async Task<bool> HasNewId(PostCopy holder, OriginalPost post, PostWriter by, CancellationToken cancellation)
+    {
+        if (!holder.HasDateOf(post))
+        {
+            return false;
+        }
+
+        if (await HasText(holder, post, cancellation))
+        {
+            return true;
+        }
+
+        // A post that is still there must not be overwritten by its namesake.
+        var isReplaced = !holder.IsLive && post.Published is not null;
+        var isWrittenByOthers = holder.History.IsEdited || holder.Writer != by;
+        var versions = await known.Ever(holder.Id, cancellation);
+        return (isReplaced || isWrittenByOthers) && versions.Any(it => it.HasTitle(post.Title));
+    }
+
+    /// <summary>True if an update has the post's words now, or if the post's text was erased from it.</summary>
+    public async Task<bool> HasText(PostCopy copy, OriginalPost post, CancellationToken cancellation)
+    {
+        var current = await known.Of(copy.Id, cancellation);
+        return current.Any(it => TextsOf(post).Any(it.HasWordsOf))
+            || HashesOf(post).Any(copy.History.Update.IsRedacted);
+    }
+
+    private static IEnumerable<string> HashesOf(OriginalPost post) =>
+        TextsOf(post).Hashes().Select(it => it.Hash).Distinct();
+
+    /// <summary>The texts as they were sent, and as they would be stored.</summary>
+    private static ImmutableArray<UpdateText> TextsOf(OriginalPost post)
     {
         var stored = post.Texts.Select(it => it with { Body = RelativeLinks.Resolve(it.Body, post.Address) });
-        return post.Texts.AddRange(stored).Hashes().Select(it => it.Hash).Distinct();
+        return post.Texts.AddRange(stored);
     }
 
     private async Task<PostMatch> ByAddress(
@@ -93,7 +125,7 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
 
         var holder = standing.MaxBy(it => (it.IsListed, it.IsEdited, it.Writer));
         var hasOtherId = holder is not null && others.Exists(IsOfThisWriter);
-        var hasMoved = hasOtherId && own.Count == 0 && await HasNewId(holder!, post, cancellation);
+        var hasMoved = hasOtherId && own.Count == 0 && await HasNewId(holder!, post, by, cancellation);
         if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsOtherThan(post)))
         {
             return alone with { Keys = [page] };
@@ -104,19 +136,7 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         bool IsOfThisWriter(PostCopy copy) => copy.Writer == by || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
 
-    /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
-    private async Task<bool> HasNewId(PostCopy holder, OriginalPost post, CancellationToken cancellation)
-    {
-        var versions = await known.Ever(holder.Id, cancellation);
-        var hasHeading = versions.Any(it => it.HasTitle(post.Title)) && holder.HasDateOf(post);
-
-        // A post that is still there must not be overwritten by its namesake.
-        var hasText = holder.History.Update.Said.Texts.IntersectBy(HashesOf(post), it => it.Hash).Any();
-        var isReplaced = !holder.IsLive && post.Published is not null;
-        return hasHeading && (hasText || isReplaced || holder.History.IsEdited);
-    }
-
-    /// <summary>Where the address says nothing, a removed post is known by its exact text and its date.</summary>
+    /// <summary>Where the address says nothing, a removed post is known by its date and its words or hash.</summary>
     private async Task<PostCopy?> RemovedWithItsText(
         OrganisationId owner, OriginalPost post, CancellationToken cancellation)
     {
@@ -125,7 +145,8 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return null;
         }
 
-        List<UpdateId> locked = [];
+        var namesakes = await known.LockedWithTitle(owner, post.Title, cancellation);
+        var locked = namesakes.Where(it => TextsOf(post).Any(it.HasWordsOf)).Select(it => it.Update).ToList();
         foreach (var hash in HashesOf(post))
         {
             locked.AddRange(await known.LockedWith(owner, hash, cancellation));

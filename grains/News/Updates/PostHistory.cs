@@ -65,6 +65,12 @@ internal sealed record PostHistory
     /// <inheritdoc cref="WriterChanged.MediaHashes"/>
     public ImmutableArray<string> InheritedMedia { get; private init; } = [];
 
+    /// <summary>The derived ids of all external ids that it was given after its creation.</summary>
+    public ImmutableHashSet<UpdateId> Aliases { get; private init; } = [];
+
+    /// <summary>True if it has been published, or is scheduled.</summary>
+    public bool IsReleased => Update.Published is not null || Update.PublishAt is not null;
+
     public bool IsLive => Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
 
     public bool AcceptsExport => IsLive && !IsEdited && !HasErasures && Update.External is not { IsTakenOver: true };
@@ -72,6 +78,9 @@ internal sealed record PostHistory
     /// <summary>Once a mirror writes the text, <see cref="Update.Ignores"/> alone decides.</summary>
     public bool AcceptsMirror =>
         Writer == PostWriter.Mirror || ((IsLive || IsDeletedAtSource) && !IsEdited && !HasErasures);
+
+    /// <summary>A mirror may leave all publishing to staff, and its corrections must still arrive.</summary>
+    public bool AcceptsDraft => !IsReleased || (IsLive && Writer == PostWriter.Mirror);
 
     /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
     public static PostHistory Of(IReadOnlyList<(string Command, UpdateEvent Change)> events)
@@ -116,6 +125,7 @@ internal sealed record PostHistory
         UpdateEdited edited => Written(edited.Said, by),
         UpdateRevised revised => Written(revised.Said, by),
         WriterChanged changed => With(changed),
+        ExternalIdAssigned { Alias: { } alias } => this with { Aliases = Aliases.Add(alias) },
         UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
         UpdateReinstated => this with { IsDeletedAtSource = false },
         _ => this,

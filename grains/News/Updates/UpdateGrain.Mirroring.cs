@@ -137,9 +137,8 @@ internal sealed partial class UpdateGrain
         var version = Journal.Durable.Version;
         var past = await lookup.History(Id, cancellation);
         var before = past.Update;
-        var isReleased = before.Published is not null || before.PublishAt is not null;
-        var isDraftOfReleased = !post.Draft.Publish && isReleased && past.Writer != PostWriter.Mirror;
-        if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isDraftOfReleased)
+        var isHeldBack = !post.Draft.Publish && !past.AcceptsDraft;
+        if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isHeldBack)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
             return (await GetExternal(command.By, cancellation)).Select(it => it with { Result = MirrorResult.Ignored });

@@ -1,4 +1,5 @@
 using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Storage;
@@ -180,10 +181,21 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [PostgresFact]
     public Task works_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
     {
-        BringingAPostInOnce tests = new(own);
-        await tests.InitializeAsync();
-        await tests.lists_each_post_once_and_keeps_what_staff_did("SWM");
-        await tests.DisposeAsync();
+        string[] orders = ["SWM", "SMW", "WSM", "WMS", "MSW", "MWS"];
+        foreach (var order in orders.Take(Trials.Size(1, orders.Length, orders.Length)))
+        {
+            await Run(it => it.lists_each_post_once_and_keeps_what_staff_did(order));
+        }
+
+        await Run(it => it.a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup());
+
+        async Task Run(Func<BringingAPostInOnce, Task> test)
+        {
+            BringingAPostInOnce tests = new(own);
+            await tests.InitializeAsync();
+            await test(tests);
+            await tests.DisposeAsync();
+        }
     });
 
     [Theory, InlineData('S'), InlineData('W')]

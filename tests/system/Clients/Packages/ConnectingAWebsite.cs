@@ -68,6 +68,18 @@ public class ConnectingAWebsite(Sandbox sandbox)
         var feed = await client.Feeds.NewsAsync($"centres/{owner}").ToListAsync();
         Assert.Equal([("Sak 2", false), ("Rettet", true)], feed.Select(it => (it.Title, it.Picture is not null)));
 
+        // The website gets new ids, after staff have edited a post.
+        var edited = (await client.ExternalUpdates.GetAsync(owner, "1")).Id;
+        await sandbox.Operator.Patch($"/v1/updates/{edited}", new { byline = "Redaksjonen" }, ("If-Match", "*"));
+        Post[] moved = [.. posts[..3].Select(it => it with { Id = $"ny-{it.Id}" })];
+        await driver(key).Mirror(owner, moved);
+        Assert.Equal(["Sak 2", "Rettet"], await Titles());
+        await driver(key).Mirror(owner, moved[1..]);
+        Assert.Equal(["Sak 2"], await Titles());
+
+        async Task<List<string?>> Titles() =>
+            await client.Feeds.NewsAsync($"centres/{owner}").Select(it => (string?)it.Title).ToListAsync();
+
         async Task<string> KeyFrom(string button, params (string, object?)[] typed)
         {
             await leader.Open($"/desk/{owner}/programmer");

@@ -14,20 +14,26 @@ internal static class NightlyMirror
         List<string> failures = [];
 
         // Deletions come first, because somebody may have asked for them.
-        var sent = await client.ExternalUpdates.ListAsync(owner).Select(it => it.ExternalId).ToListAsync();
-        foreach (var id in sent.Except(posts.Select(it => it.Id)))
-        {
-            await Attempt(id, () => client.ExternalUpdates.DeleteAsync(owner, id));
-        }
-
+        await DeleteMissing(locked: false);
         foreach (var post in posts)
         {
             await Attempt(post.Id, () => Send(post));
         }
 
+        // What staff have edited cannot return, so it waits in case it has only got a new id.
+        await DeleteMissing(locked: true);
         if (failures.Count > 0)
         {
             throw new InvalidOperationException(string.Join('\n', failures));
+        }
+
+        async Task DeleteMissing(bool locked)
+        {
+            var sent = await client.ExternalUpdates.ListAsync(owner).Where(it => it.Locked == locked).ToListAsync();
+            foreach (var id in sent.Select(it => it.ExternalId).Except(posts.Select(it => it.Id)))
+            {
+                await Attempt(id, () => client.ExternalUpdates.DeleteAsync(owner, id));
+            }
         }
 
         async Task Send(Post post)

@@ -1,0 +1,137 @@
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Updates;
+
+/// <summary>A mirror sends drafts, and several ids with one address and one date.</summary>
+public sealed partial class BringingAPostInOnce
+{
+    private const string Words = "Vi går **tur** & koker kaffe.";
+    private const string WordsInHtml = "<p>Vi går <b>tur</b> &amp; koker kaffe.</p>";
+
+    [Fact]
+    public async Task a_draft_corrects_the_mirrors_own_post_that_staff_published()
+    {
+        var id = (await SendAs("1", publish: false)).Text("id");
+        (await Editor.Post($"/v1/updates/{id}/publish", new { }, anyVersion)).IsStatus(200);
+
+        await SendAs("1", title: "Rettet", publish: false);
+
+        await AssertListed("Rettet");
+    }
+
+    [Theory, InlineData("1"), InlineData("ny")]
+    public async Task a_draft_does_not_reinstate_a_deleted_post(string id)
+    {
+        var first = await SendAs("1");
+        await Delete("1");
+
+        Assert.Equal("ignored", (await SendAs(id, "Utkast.", publish: false)).Text("result"));
+        await AssertListed();
+
+        Assert.Equal(first.Text("id"), (await SendAs(id)).Text("id"));
+        await AssertListed("Tur");
+    }
+
+    [Fact]
+    public async Task a_draft_under_a_new_id_neither_corrects_nor_deletes_the_published_post()
+    {
+        var first = await SendAs("1");
+
+        Assert.Equal("ignored", (await SendAs("ny", publish: false)).Text("result"));
+        await SendAs("ny", "Utkast.", publish: false);
+        await Delete("ny");
+
+        Assert.Equal(first.Tag, (await Editor.Get($"{Posts}/1")).Tag);
+    }
+
+    [Fact]
+    public async Task a_new_id_takes_over_a_sources_post_after_an_ignored_draft()
+    {
+        await Bring('S');
+        await Editor.Put($"{Posts}/1", new { texts = Texts("Bål"), originalUrl = AddressOf("Bål"), publish = false });
+
+        Assert.Equal("changed", (await Send("ny", "Bål", AddressOf("Bål"))).Text("result"));
+        await AssertListed("Bål");
+    }
+
+    [Theory]
+    [InlineData(WordsInHtml)]
+    [InlineData("<!-- wp:paragraph --><p class=\"a\">Vi g&aring;r&nbsp;tur &#038; koker kaffe.</p>")]
+    [InlineData("<div>Vi går <a href=\"/tur\">tur</a><br>&amp; koker kaffe</div>")]
+    [InlineData("## Vi går [tur](https://tur.example/)\r\n\r\n- & koker  kaffe!")]
+    public async Task a_new_id_with_other_markup_keeps_the_update_and_its_address(string body)
+    {
+        var first = await SendAs("1");
+
+        Assert.Equal(first.Text("id"), (await SendAs("ny", body)).Text("id"));
+        await Delete("1");
+        await Withdraw("Tur");
+
+        Assert.Equal("ignored", (await SendAs("nyere", "Andre ord.")).Text("result"));
+    }
+
+    [Fact]
+    public async Task a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup()
+    {
+        await SendAs("1");
+        await SendAs("2", title: "Fest");
+        await Withdraw("Tur");
+
+        Assert.Equal("ignored", (await SendAs("ny", WordsInHtml)).Text("result"));
+        Assert.Equal("created", (await SendAs("3", "Andre ord.")).Text("result"));
+        Assert.InRange((await SendAs("4", title: "Tur\0")).Status, 200, 499);
+    }
+
+    [Fact]
+    public async Task an_erased_revision_stays_away_under_a_new_id()
+    {
+        var id = (await SendAs("1", title: "Navngitt")).Text("id");
+        await SendAs("1", title: "Anonym");
+        (await Editor.Post($"/v1/updates/{id}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+
+        Assert.Equal("ignored", (await SendAs("ny", title: "Navngitt")).Text("result"));
+        await AssertListed("Anonym");
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task an_edited_post_stays_locked_and_only_its_new_id_deletes_it(bool eraseEarlier)
+    {
+        await SendAs("1");
+        var edit = new { texts = Texts("Vår tekst"), eraseEarlier };
+        (await Editor.Patch(await PathOf("Tur"), edit, anyVersion)).IsStatus(200);
+
+        await SendAs("ny");
+        await Delete("1");
+        Assert.Equal("ignored", (await SendAs("ny", "Andre ord.")).Text("result"));
+        await AssertListed("Vår tekst");
+
+        await Delete("ny");
+        await AssertListed();
+    }
+
+    [Theory, InlineData("Tur", "Fest"), InlineData("Fest", "Tur")]
+    public async Task two_ids_share_an_update_until_their_words_differ(string first, string second)
+    {
+        await SendBoth("Tur", "Tur");
+        Assert.Equal(await SendBoth("Tur", "Tur"), await SendBoth("Tur", "Tur"));
+        await AssertListed("Tur");
+
+        Assert.Equal(await SendBoth(first, second), await SendBoth(first, second));
+        await AssertListed("Fest", "Tur");
+
+        await Delete("2");
+        await AssertListed(first);
+
+        async Task<string?[]> SendBoth(string one, string other) =>
+            [(await SendAs("1", title: one)).Tag, (await SendAs("2", title: other)).Tag];
+    }
+
+    private Task<Reply> SendAs(string id, string body = Words, string title = "Tur", bool publish = true)
+    {
+        object[] texts = [new { language = "nb", title, body }];
+        var post = new { texts, originalUrl = AddressOf("tur"), originalDate = "2024-05-01", publish };
+        return Editor.Put($"{Posts}/{id}", post);
+    }
+
+    private async Task Delete(string id) => (await Editor.Delete($"{Posts}/{id}")).IsStatus(204);
+}
