@@ -180,6 +180,10 @@ public sealed partial record GivenVerdict(
     /// <summary>The findings in the statement that its author confirms.</summary>
     [Id(2)]
     public ImmutableArray<FindingId> Confirmed { get; init; } = [];
+
+    /// <summary>The reference that was read, empty if there was none; null to accept the current one.</summary>
+    [Id(3)]
+    public string? Reference { get; init; }
 }
 
 /// <summary>A section in the version that somebody read.</summary>

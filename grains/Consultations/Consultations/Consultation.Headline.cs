@@ -11,11 +11,12 @@ internal sealed partial record Consultation
 {
     public bool IsTitleErased { get; init; }
 
-    /// <summary>Refuses a verdict from a page that was opened before the headline or the newspaper changed.</summary>
+    /// <summary>Refuses a verdict from a page that was opened before the title, issuer or reference changed.</summary>
     public Refusal? CheckHeadline(GivenVerdict verdict)
     {
         var isCurrent = (verdict.Title ?? Profile.Title) == Profile.Title
-            && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer;
+            && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer
+            && (verdict.Reference is null || HasReference(verdict.Reference));
         return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
     }
 
@@ -54,8 +55,12 @@ internal sealed partial record Consultation
     /// </summary>
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
-        var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer;
+        var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer
+            || !HasReference(change.Profile.Reference);
         var isSigned = IsOpEd || Response.LeadFinishes;
         return isSigned && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
     }
+
+    /// <summary>An op-ed prints no reference, so any will do.</summary>
+    private bool HasReference(string? reference) => IsOpEd || (reference ?? "") == (Profile.Reference ?? "");
 }

@@ -39,7 +39,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     {
         ConsultationDiscovered it => $"created the consultation {id} for {it.Owner}",
         ConsultationChanged => $"changed the details of the consultation {id}",
-        HeadlineChanged => $"asked for new verdicts on the text {id}, which has another title or recipient",
+        HeadlineChanged => $"asked for new verdicts on the text {id}, which has another title, issuer or reference",
         ConsultationOpened => $"opened the consultation {id}",
         ConsultationClosed { AtDeadline: true } => $"closed the consultation {id} at its deadline",
         ConsultationClosed => $"closed the consultation {id}",

@@ -56,7 +56,7 @@ internal sealed record ConsultationChanged(ConsultationProfile Profile, DateTime
     : ConsultationEvent;
 
 /// <summary>
-/// A text got another title or recipient, so the verdicts that were given until now no longer count.
+/// A text got another title, issuer or reference, so the verdicts that were given until now no longer count.
 /// </summary>
 internal sealed record HeadlineChanged : ConsultationEvent;
 

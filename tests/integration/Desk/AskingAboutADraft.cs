@@ -185,6 +185,21 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains("0 av 2 har signert.", lead.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task a_yes_from_before_a_new_reference_is_refused()
+    {
+        await Ask();
+        await Reload();
+        await lead.Follow("Rett høringen");
+        await lead.Press("Lagre", ("saksnummer", $"27/{leadId}"));
+
+        await party.Press("Gi svar", ("svar", "Sign"));
+
+        Assert.Matches($"(?s)27/{leadId}.*{partyId}: har ikke svart", party.Text);
+        await party.Press("Gi svar");
+        Assert.Contains($"{partyId}: Signert", party.Text, StringComparison.Ordinal);
+    }
+
     private async Task Ask(string kind = "ny", string draft = Draft)
     {
         await lead.Open($"/desk/{leadId}/svar/{kind}");

@@ -16,13 +16,13 @@ internal static class HeadlineWords
             "Overskrifta eller avisa er endra sidan de svara.",
             "The headline or the newspaper has changed since you answered."];
         public string HearingIsSigned => words[
-            "Endrer dere hva høringen gjelder eller hvem som spør, må alle svare på nytt.",
-            "Endrar de kva høyringa gjeld eller kven som spør, må alle svare på nytt.",
-            "If you change what the consultation is about or who asks, everybody answers again."];
+            "Endrer dere hva høringen gjelder, hvem som spør eller saksnummeret, må alle svare på nytt.",
+            "Endrar de kva høyringa gjeld, kven som spør eller saksnummeret, må alle svare på nytt.",
+            "If you change what the consultation is about, who asks or the reference, everybody answers again."];
         public string HearingHasChanged => words[
-            "Tittelen eller mottakeren er endret siden dere svarte.",
-            "Tittelen eller mottakaren er endra sidan de svara.",
-            "The title or the recipient has changed since you answered."];
+            "Tittelen, mottakeren eller saksnummeret er endret siden dere svarte.",
+            "Tittelen, mottakaren eller saksnummeret er endra sidan de svara.",
+            "The title, the recipient or the reference has changed since you answered."];
         public string MustHeadlineGo => words["Må overskriften bort?", "Må overskrifta bort?", "Must the headline go?"];
         public string ErasingHeadlineMeans => words[
             "Overskriften og den ferdige filen forsvinner for godt. Teksten blir stående. Se også over lenken til avisen.",

@@ -38,7 +38,7 @@ public sealed record ConsultationFormModel(
 
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
-    /// <summary>True if another title or issuer would set answers aside.</summary>
+    /// <summary>True if another title, issuer or reference would set answers aside.</summary>
     public bool IsAnswered { get; init; }
 }
 

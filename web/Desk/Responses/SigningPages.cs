@@ -65,6 +65,7 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
         {
             Title = it.Form["overskrift"],
             Issuer = it.Form["avis"],
+            Reference = it.Form["saksnummer"],
             Confirmed = FindingQuestions.ConfirmedIn(it),
         };
     }

@@ -146,7 +146,7 @@ public class FinishingByTheLead
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public void a_new_title_or_issuer_asks_again_and_a_later_deadline_does_not(bool isLate)
+    public void a_new_title_issuer_or_reference_asks_again_and_a_later_deadline_does_not(bool isLate)
     {
         var now = isLate ? dayAfter : Noon;
         var signed = asked.Signed(Varres);
@@ -156,6 +156,7 @@ public class FinishingByTheLead
         Assert.True(StaysSigned(later));
         Assert.False(StaysSigned(later with { Title = "Mer tvang" }));
         Assert.False(StaysSigned(later with { Issuer = "Stortinget" }));
+        Assert.False(StaysSigned(later with { Reference = "27/999" }));
 
         bool StaysSigned(ConsultationChange change) =>
             text.After(text.Change(Editor(Kbt), basedOn: null, change, now)).Response.Signatures.Any();
