@@ -20,7 +20,8 @@ internal static class JointTextApiRules
         """
         A text with `leadFinishes` takes comments, amendments and the lead's corrections while it is `signing` or
         `ready`, also after the deadline. A correction makes dissents and abstentions lapse too, and is refused if it
-        has unconfirmed findings. The lead can submit the text as soon as the quorum rule allows it.
+        has unconfirmed findings. The lead can submit the text as soon as the quorum rule allows it. Except in an
+        op-ed, each no is printed, also below the quorum. `abstain` is a no without words.
         """);
 
     public static ApiRule Extending => new([ConsultationOperations.ChangeConsultation], """

@@ -206,4 +206,8 @@ public sealed partial record SubmissionView(
     /// <summary>True if the submitted file was erased.</summary>
     [Id(4)]
     public bool IsFileErased { get; init; }
+
+    /// <summary>True if the lead finished the text. <see cref="Verdict.Abstain"/> is then a no without words.</summary>
+    [Id(5)]
+    public bool LeadFinishes { get; init; }
 }

@@ -27,8 +27,8 @@ internal sealed partial record JointResponse
     ];
 
     /// <summary>
-    /// The verdicts named in the final text: all that are current. In an op-ed, or if it is submitted for its signatories only, just the signatures.
-    /// A no to an earlier draft is named as that.
+    /// The verdicts named in the final text: the current signatures, and unless <see cref="NamesSignersOnly"/>, each
+    /// no. A no to an earlier draft is named as that.
     /// </summary>
     [JsonIgnore]
     public IEnumerable<CentreVerdict> Named => Centres
@@ -36,8 +36,13 @@ internal sealed partial record JointResponse
         .OfType<CentreVerdict>()
         .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
 
+    /// <summary>A lead that finishes the text must not be able to hide a no by choosing a high quorum.</summary>
     [JsonIgnore]
-    public bool NamesSignersOnly => ForSignersOnly || Kind == JointTextKind.OpEd;
+    public bool NamesSignersOnly => (ForSignersOnly && !LeadFinishes) || Kind == JointTextKind.OpEd;
+
+    /// <summary>True if the letter has the lead's name and address at its head.</summary>
+    [JsonIgnore]
+    public bool IsLeadSender => (!NamesSignersOnly && !LeadFinishes) || Signatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
     public bool CanBeFinished => CannotFinish is null;

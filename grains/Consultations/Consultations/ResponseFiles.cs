@@ -69,7 +69,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
     private async Task<ResponseSender> Sender(JointResponse of, ResponseContact? contact, CancellationToken cancellation)
     {
-        var centre = IsLeadNamed(of) ? (await grains.CentreQueries.Shown(of.Lead, cancellation))?.Profile.Contact : null;
+        var centre = of.IsLeadSender ? (await grains.CentreQueries.Shown(of.Lead, cancellation))?.Profile.Contact : null;
         return new(centre?.Address ?? "", contact?.Name ?? "", contact?.Telephone ?? centre?.Telephone ?? "", contact?.Email ?? centre?.Email ?? "");
     }
 
@@ -113,7 +113,8 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             it.Language, TitleOf(of), of.Profile.Issuer, of.Profile.Reference ?? "", LeadOf(it, name), day,
             [.. parts.Select(section => new ResponseSection(places[section.Number], section.Title, bodies[section.Stored]))],
             [.. shown.Select(verdict => new OrganisationVerdict(
-                name[verdict.Centre], Word(verdict.Verdict), verdict.At, [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
+                name[verdict.Centre], Word(verdict.Verdict, it.LeadFinishes), verdict.At,
+                [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
                 verdict.TextHash is { } words ? bodies[words] : "")
             {
                 IsReservation = verdict.IsReservation,
@@ -135,13 +136,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <remarks>If a lead finishes a text without signing it, the signers are its senders.</remarks>
     private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => of switch
     {
-        _ when IsLeadNamed(of) => names[of.Lead],
+        { IsLeadSender: true } => names[of.Lead],
         { LeadFinishes: true } => new Wording(of.Language).Enumerate([.. of.Signatures.Select(it => names[it.Centre])]),
         _ => "",
     };
-
-    private static bool IsLeadNamed(JointResponse of) =>
-        of is { NamesSignersOnly: false, LeadFinishes: false } || of.Signatures.Any(it => it.Centre == of.Lead);
 
     private static ExportFormat Word(ResponseFormat format) => format switch
     {
@@ -150,11 +148,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         _ => ExportFormat.Docx,
     };
 
-    private static ResponseVerdict Word(Verdict verdict) => verdict switch
+    private static ResponseVerdict Word(Verdict verdict, bool leadFinishes) => verdict switch
     {
         Verdict.Sign => ResponseVerdict.Sign,
         Verdict.SignExcept => ResponseVerdict.SignExcept,
         Verdict.Dissent => ResponseVerdict.Dissent,
+        Verdict.Abstain when leadFinishes => ResponseVerdict.Decline,
         Verdict.Abstain => ResponseVerdict.Abstain,
         _ => ResponseVerdict.NoComment,
     };

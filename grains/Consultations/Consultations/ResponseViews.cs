@@ -104,6 +104,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Speakers = [.. of.Response.NamedSpeakers],
             IsTitleErased = of.IsTitleErased,
             IsFileErased = of.Response.Redacted.Contains(it.Stored),
+            LeadFinishes = of.Response.LeadFinishes,
             IsUnsent = facts.IsUnsent,
             SentAt = facts.SentAt ?? it.At,
         };
@@ -119,7 +120,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         Signers: [.. response.Named.Where(it => it.IsSignature).Select(it => it.Centre)],
         LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
         response.HasQuorum,
-        response.PreviewDigest);
+        response.PreviewDigest,
+        response.IsLeadSender);
 
     private async Task<int> Characters(JointResponse response, CancellationToken cancellation)
     {

@@ -64,4 +64,7 @@ internal enum ResponseVerdict
     Dissent,
     Abstain,
     NoComment,
+
+    /// <summary>A no without words.</summary>
+    Decline,
 }

@@ -16,6 +16,7 @@ internal sealed class Positions(Wording wording)
             "exceptions", wording.Exceptions, wording.ExceptionsOf,
             [.. verdicts.Where(it => it is { Verdict: ResponseVerdict.SignExcept, IsReservation: false })]),
         .. InOwnWords("dissent", wording.Dissent, wording.DissentOf, [.. verdicts.Where(it => it.Verdict is ResponseVerdict.Dissent)]),
+        .. Declining([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Decline)]),
         .. Others([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Abstain or ResponseVerdict.NoComment)]),
     ];
 
@@ -24,6 +25,9 @@ internal sealed class Positions(Wording wording)
 
     private IEnumerable<Block> Signatories(ImmutableArray<OrganisationVerdict> verdicts) =>
         [Title("signatories", wording.Signatories), verdicts.IsEmpty ? new Paragraph([new Words(wording.NobodySigned)]) : Table(wording.Signatories, verdicts)];
+
+    private IEnumerable<Block> Declining(ImmutableArray<OrganisationVerdict> verdicts) =>
+        verdicts.IsEmpty ? [] : [Title("declining", wording.Declining), Table(wording.Declining, verdicts)];
 
     private IEnumerable<Block> Others(ImmutableArray<OrganisationVerdict> verdicts) =>
         verdicts.IsEmpty ? [] : [
@@ -75,6 +79,7 @@ internal sealed class Positions(Wording wording)
         ResponseVerdict.Sign => wording.Signs,
         ResponseVerdict.SignExcept => wording.SignsExcept(Sections(verdict.Except)),
         ResponseVerdict.Dissent => wording.Dissents,
+        ResponseVerdict.Decline => wording.Declines,
         ResponseVerdict.Abstain => wording.Abstains,
         _ => wording.NoComment,
     };

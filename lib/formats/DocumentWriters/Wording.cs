@@ -37,6 +37,9 @@ internal sealed partial class Wording(string language)
     public string OfEarlierDraft =>
         _say["gjelder et tidligere utkast", "gjeld eit tidlegare utkast", "concerns an earlier draft"];
     public string Dissent => _say["Dissens", "Dissent"];
+    public string Declining =>
+        _say["Hvem som ikke står bak", "Kven som ikkje står bak", "Who does not stand behind this"];
+    public string Declines => _say["Signerer ikke", "Signerer ikkje", "Does not sign"];
     public string Others => _say["Uten standpunkt", "Utan standpunkt", "Without a position"];
     public string Organisation => _say["Organisasjon", "Organisation"];
     public string Position => _say["Standpunkt", "Position"];

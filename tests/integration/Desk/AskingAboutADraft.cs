@@ -66,7 +66,8 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Contains("er endret mens du leste", lead.Text, StringComparison.Ordinal);
         await lead.Press(Finish);
-        Assert.Matches($@"{partyId}\s+Avstår", await PublicPage());
+        Assert.Matches($@"(?s)ikke står bak.*({partyId}\s*Signerer ikke.*){{2}}", await PublicPage());
+        Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
         Assert.Matches(
             @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$", party.Page.QuerySelector(".text section")!.TextContent);
     }
@@ -198,6 +199,22 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Matches($"(?s)27/{leadId}.*{partyId}: har ikke svart", party.Text);
         await party.Press("Gi svar");
         Assert.Contains($"{partyId}: Signert", party.Text, StringComparison.Ordinal);
+    }
+
+    [Theory, InlineData("Sign", true), InlineData("Dissent", false)]
+    public async Task only_a_lead_that_signed_is_the_letters_contact(string answer, bool isContact)
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Sign"));
+        await lead.Press("Gi svar", ("svar", answer));
+        Assert.Equal(isContact, lead.Page.QuerySelector("[name=kontakt]")!.HasAttribute("required"));
+
+        await lead.Press(Finish);
+
+        await lead.Open($"/desk/{leadId}/svar/{id}/brev");
+        var head = lead.Page.QuerySelector("header")!.TextContent;
+        Assert.Equal(isContact, head.Contains("Kontaktperson", StringComparison.Ordinal));
     }
 
     private async Task Ask(string kind = "ny", string draft = Draft)

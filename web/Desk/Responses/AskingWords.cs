@@ -67,9 +67,13 @@ internal static class AskingWords
             $"Desse kjem ikkje med: {parties}.",
             $"These will be left out: {parties}."];
         public string QuorumIsMissed => words[
-            "Dere har ikke alle signaturene dere ble enige om. Teksten nevner bare dem som har signert.",
-            "De har ikkje alle signaturane de vart samde om. Teksten nemner berre dei som har signert.",
-            "You do not have all the signatures that you agreed on. The text names only those who have signed."];
+            "Dere har ikke alle signaturene dere ble enige om. Teksten taler bare for dem som har signert.",
+            "De har ikkje alle signaturane de vart samde om. Teksten talar berre for dei som har signert.",
+            "You do not have all the signatures that you agreed on. The text speaks only for those who have signed."];
+        public string LeadIsNoSender => words[
+            "Dere har ikke signert selv. Oppgi noen hos dem som står bak teksten, eller la feltene stå tomme.",
+            "De har ikkje signert sjølve. Oppgi nokon hos dei som står bak teksten, eller lat felta stå tomme.",
+            "You have not signed yourselves. Name somebody from those who have, or leave the fields empty."];
         public string SuggestionsAreOpen(string parties) => words[
             $"Forslag fra {parties} er ikke avgjort, og kommer ikke med.",
             $"Forslag frå {parties} er ikkje avgjorde, og kjem ikkje med.",

@@ -54,7 +54,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     {
         var text = grains.Consultation(hearing.Id);
         var waiting = (await text.WaitingFor(request.By, request.Organisation, cancellation)).Value;
-        var mayFinish = response.IfFinished is not null && response.Lead == request.Organisation;
+        var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
         var sections =
@@ -68,7 +68,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Submission = (await text.Submission(request.By, cancellation)).Value,
             Unanswered = waiting?.Unanswered ?? [],
             PartyChanges = waiting?.PartyChanges ?? [],
-            Contact = mayFinish ? await Contact(request, cancellation) : null,
+            Contact = isSender ? await Contact(request, cancellation) : null,
         };
     }
 

@@ -31,12 +31,24 @@ internal static class SigningWords
             "Atterhaldet, eller kvifor de seier nei",
             "Your reservation, or why you say no"];
         public string WhatALetterShows => words[
-            "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten. Et nei "
-            + "uten ord står som «Avstår». Svarer dere ikke, blir dere ikke nevnt.",
-            "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten. Eit nei utan"
-            + " ord står som «Avstår». Svarer de ikkje, blir de ikkje nemnde.",
-            "Your organisation’s name, your answer and what you write here become public with the text. A no "
-            + "without words appears as ‘Abstains’. If you do not answer, you are not named."];
+            "Navnet på organisasjonen, svaret og det dere skriver her, blir offentlig sammen med teksten. "
+            + "Svarer dere ikke, blir dere ikke nevnt.",
+            "Namnet på organisasjonen, svaret og det de skriv her, blir offentleg saman med teksten. "
+            + "Svarer de ikkje, blir de ikkje nemnde.",
+            "Your organisation’s name, your answer and what you write here become public with the text. "
+            + "If you do not answer, you are not named."];
+        public string WordlessNoIsPrinted => words[
+            "Et nei uten ord står som «Signerer ikke».",
+            "Eit nei utan ord står som «Signerer ikkje».",
+            "A no without words appears as ‘Does not sign’."];
+        public string WordlessNoAbstains => words[
+            "Er dere uenige, må dere skrive hvorfor. Et nei uten ord står som «Avstår», under «Uten standpunkt».",
+            "Er de usamde, må de skrive kvifor. Eit nei utan ord står som «Avstår», under «Utan standpunkt».",
+            "If you disagree, say why. A no without words appears as ‘Abstains’, under ‘Without a position’."];
+        public string NoIsLeftOutBelowQuorum => words[
+            "Mangler noen av signaturene dere ble enige om, nevner teksten bare dem som sa ja.",
+            "Manglar nokre av signaturane de vart samde om, nemner teksten berre dei som sa ja.",
+            "If the agreed signatures are not reached, the text names only those who said yes."];
         public string WhatAnOpEdShows => words[
             "Sier dere ja, blir navnet på organisasjonen og forbeholdet offentlig sammen med kronikken. Et nei "
             + "ser bare de som er med.",

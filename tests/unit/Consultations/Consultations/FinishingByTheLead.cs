@@ -162,6 +162,17 @@ public class FinishingByTheLead
             text.After(text.Change(Editor(Kbt), basedOn: null, change, now)).Response.Signatures.Any();
     }
 
+    [Theory, InlineData(Verdict.Dissent, "Nei."), InlineData(Verdict.Abstain, null)]
+    public void a_missed_quorum_leaves_a_no_named(Verdict verdict, string? words)
+    {
+        var signed = Asked(new(3, [], IfMissed.SubmitForSigners)).Signed(Kbt);
+
+        var answered = signed.After(signed.Judge(signed.Says(Varres, verdict), words));
+
+        Assert.True(answered.Response.ForSignersOnly);
+        Assert.Equal([Kbt, Varres], answered.Response.Named.Select(it => it.Centre));
+    }
+
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
 
