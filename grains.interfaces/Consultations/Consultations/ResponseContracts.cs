@@ -299,6 +299,10 @@ public sealed partial record ResponseStep(string Type, DateTimeOffset Until, int
     /// <summary>The number of the latest change that it tells of; null for other steps.</summary>
     [Id(0)]
     public int? Change { get; init; }
+
+    /// <summary>True if a correction has set the organisation's answer aside.</summary>
+    [Id(1)]
+    public bool IsAskedAgain { get; init; }
 }
 
 /// <summary>What a response requires from an organisation.</summary>

@@ -57,6 +57,10 @@ public sealed partial record WaitingTask(
     [Id(10)]
     public string? Mention { get; init; }
 
+    /// <summary>True if a correction of a joint text has set the organisation's answer aside.</summary>
+    [Id(12)]
+    public bool IsAskedAgain { get; init; }
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 

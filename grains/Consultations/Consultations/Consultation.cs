@@ -216,7 +216,11 @@ internal sealed partial record Consultation
         ConsultationRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
         ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
         ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
-        ConsultationClosed it => this with { Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline },
+        ConsultationClosed it => this with
+        {
+            Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline,
+            Response = Response.AfterDeadline(),
+        },
         SignOffEnded it => this with { Response = ResponseAfter(it) },
         ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with { Revision = Revision + 1, Response = Response.With(change) },
         ResponseRedacted { Part: ResponsePart.Title } =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Consultations;
@@ -10,6 +11,13 @@ internal sealed partial record JointResponse
 {
     /// <summary>True if no date ends the work.</summary>
     public bool LeadFinishes { get; init; }
+
+    /// <summary>How often each party has answered, by its id. The next question to it is then a new task.</summary>
+    public ImmutableSortedDictionary<string, int> AnswerCounts { get; init; } =
+        ImmutableSortedDictionary<string, int>.Empty;
+
+    /// <summary>The parties whose task ended with the deadline, and that have not answered since.</summary>
+    public ImmutableArray<OrganisationId> MissedDeadline { get; init; } = [];
 
     /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
     [JsonIgnore]
@@ -38,6 +46,14 @@ internal sealed partial record JointResponse
 
     public ImmutableArray<ConsultationEvent> LapseOnHeadline() =>
         Verdicts.IsEmpty ? [] : Advanced([new HeadlineChanged()]);
+
+    public JointResponse AfterDeadline() => this with { MissedDeadline = [.. Unanswered] };
+
+    private JointResponse AfterAnswerOf(OrganisationId party) => this with
+    {
+        AnswerCounts = AnswerCounts.SetItem(party.Value, AnswerCounts.GetValueOrDefault(party.Value) + 1),
+        MissedDeadline = MissedDeadline.Remove(party),
+    };
 
     /// <summary>Completes the events of a new version. If the parties are asked, it must be fit to sign.</summary>
     private Decision<ConsultationEvent> Corrected(

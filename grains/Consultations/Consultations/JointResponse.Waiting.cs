@@ -35,7 +35,8 @@ internal sealed partial record JointResponse
 
         if (TakesVerdicts && Unanswered.Contains(organisation))
         {
-            yield return new(WaitingTypes.Signature, plan.SignOffStop);
+            var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
+            yield return new(WaitingTypes.Signature, plan.SignOffStop) { IsAskedAgain = hasAnswered };
         }
 
         foreach (var changes in Unseen.Where(it => it.Recipient == organisation).GroupBy(it => it.TaskType()))

@@ -208,7 +208,7 @@ internal sealed partial record JointResponse
         ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
         ResponseAbandoned it =>
             this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash, StoppedIn = null },
-        VerdictGiven it => this with { Verdicts = With(it.Verdict) },
+        VerdictGiven it => AfterAnswerOf(it.Verdict.Centre) with { Verdicts = With(it.Verdict) },
         HeadlineChanged => this with { Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })] },
         CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
         SignOffEnded it => this with { SignOff = it.Outcome },

@@ -17,7 +17,7 @@ internal static class ResponseTasks
         var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
         if (text.State == ConsultationState.Closed)
         {
-            return AfterDeadline(text, party, steps);
+            return [.. AfterDeadline(text, party, steps).Select(it => ForThisRound(it, text, party, now))];
         }
 
         if (text.Profile.IsCancelled)
@@ -37,9 +37,15 @@ internal static class ResponseTasks
         Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps)
     {
         var response = text.Response;
-        if (!response.LeadFinishes || party != response.Lead || text.Profile.IsCancelled)
+        if (!response.LeadFinishes || text.Profile.IsCancelled)
         {
             return [];
+        }
+
+        if (party != response.Lead)
+        {
+            // A late correction must not take a yes out of the letter unnoticed.
+            return steps.RemoveAll(it => !it.IsAskedAgain || response.MissedDeadline.Contains(party));
         }
 
         if (response.IsUnderWay)
@@ -76,9 +82,7 @@ internal static class ResponseTasks
         var response = text.Response;
         if (step.Type == WaitingTypes.Signature && response.LeadFinishes)
         {
-            var earlier = response.Verdicts.FirstOrDefault(it => it.Centre == party);
-            var versionsRead = earlier?.Read.Sum(it => it.Version) ?? 0;
-            step = step with { Change = response.Reminders + versionsRead };
+            step = step with { Change = response.Reminders + response.AnswerCounts.GetValueOrDefault(party.Value) };
         }
 
         var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission

@@ -10,6 +10,10 @@ internal static class JointTextSteps
     /// <summary>Null for a task about something else.</summary>
     public static string? Of(WaitingTask task, Phrases say) => (task.TextKind, task.Type) switch
     {
+        _ when task.IsAskedAgain => say[
+            "Teksten er endret. Svar på nytt: ",
+            "Teksten er endra. Svar på nytt: ",
+            "The text has changed. Answer again: "],
         (JointTextKind.OpEd, WaitingTypes.Hearing) => say[
             "Velg hvem som skriver kronikken: ", "Vel kven som skriv kronikken: ", "Choose who writes the op-ed: "],
         (JointTextKind.OpEd, WaitingTypes.Submission) => say[

@@ -31,7 +31,6 @@ internal sealed partial class TaskMailer(
     /// <summary>Queues a message to everybody who has new tasks and has chosen e-mail about them.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
-        var isMorning = Oslo.TimeOf(clock.GetUtcNow()).Hour >= Morning;
         for (ImmutableArray<Reader> page = []; ;)
         {
             var (organisation, person) = page is [.., var last] ? (last.Organisation.Value, last.Person.Value) : ("", "");
@@ -43,7 +42,7 @@ internal sealed partial class TaskMailer(
                 ORDER BY organisation, person LIMIT {(long)AtOnce}
                 """,
                 View, cancellation);
-            foreach (var group in page.Where(it => it.Pace == MailPace.AtOnce || (isMorning && !IsOfToday(it.Mailed))).GroupBy(it => it.Organisation))
+            foreach (var group in page.GroupBy(it => it.Organisation))
             {
                 await Queue(group.Key, [.. group], cancellation);
             }
@@ -90,11 +89,14 @@ internal sealed partial class TaskMailer(
             var waiting = await Waiting(organisation, cancellation);
             foreach (var reader in readers)
             {
-                if (NewTo(reader, waiting).Length > 0)
+                var news = NewTo(reader, waiting);
+
+                // The lead can finish a corrected text before the next morning.
+                if (news.Any(it => it.IsAskedAgain || IsDue(reader)))
                 {
                     await store.Write([MailQueue.Add(RecipientOf(organisation, reader.Person), Type, clock.Now())], clock.Now(), cancellation);
                 }
-                else if (NameColumn.Write(waiting.Select(it => it.Name)) != reader.Told)
+                else if (news is [] && NameColumn.Write(waiting.Select(it => it.Name)) != reader.Told)
                 {
                     await store.Write([Remember(reader, waiting, reader.Mailed)], clock.Now(), cancellation);
                 }
@@ -126,7 +128,14 @@ internal sealed partial class TaskMailer(
         WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
         """);
 
-    private bool IsOfToday(DateTimeOffset? at) => at is { } mailed && Oslo.DayOf(mailed) >= Oslo.DayOf(clock.GetUtcNow());
+    /// <summary>A message in the night does not count as that of the day.</summary>
+    private bool IsDue(Reader reader)
+    {
+        var now = clock.GetUtcNow();
+        var morning = Oslo.InstantAt(Oslo.DayOf(now).ToDateTime(new TimeOnly(Morning, 0)));
+        var hasTodaysMessage = reader.Mailed >= morning;
+        return reader.Pace == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
+    }
 
     private static Reader View(IRow row) => new(
         new(row.Text("person")), new(row.Text("organisation")), MailFrequencyNames.Read(row.Text("pace")), row.TextOrNull("address") ?? "",

@@ -96,7 +96,13 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
                 tasks.AddRange(waiting.Steps.Select(
                     it => new WaitingTask(
                         it.Type, profile.Title, profile.IsCancelled ? null : it.Until, Consultation: id)
-                        { AskedBy = it.By, Section = it.Section, TextKind = profile.Kind, Change = it.Change }));
+                    {
+                        AskedBy = it.By,
+                        Section = it.Section,
+                        TextKind = profile.Kind,
+                        Change = it.Change,
+                        IsAskedAgain = it.IsAskedAgain,
+                    }));
             }
         }
 

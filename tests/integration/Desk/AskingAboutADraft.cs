@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Tests.Gateway.Running;
 
 namespace NetworkBackend.Tests.Desk;
@@ -215,6 +216,35 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Open($"/desk/{leadId}/svar/{id}/brev");
         var head = lead.Page.QuerySelector("header")!.TextContent;
         Assert.Equal(isContact, head.Contains("Kontaktperson", StringComparison.Ordinal));
+    }
+
+    [Theory, InlineData("Daily", 1), InlineData("Never", 0)]
+    public async Task a_correction_is_mailed_at_once_unless_mail_is_off(string pace, int messages)
+    {
+        await party.Open($"/desk/{partyId}/meg");
+        await party.Press("Lagre", ("epost", $"{partyId}@senteret.example"), ("epostvalg", pace));
+        await Ask();
+        var earlier = await MailToParty();
+        await Ask();
+        Assert.Equal(earlier, await MailToParty());
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Sign"));
+
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", "Noe helt annet."));
+
+        var mailed = (await MailToParty())[earlier.Length..];
+        Assert.Equal(messages, mailed.Length);
+        Assert.All(mailed, it => Assert.Contains("Svar på nytt: Ny lov", it, StringComparison.Ordinal));
+    }
+
+    private async Task<string[]> MailToParty()
+    {
+        // Twice, because the first may only wait for a round that had begun before.
+        var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
+        await mailer.Start(CancellationToken.None);
+        await mailer.Start(CancellationToken.None);
+        return [.. gateway.Post.Sent.Where(it => it.Address == $"{partyId}@senteret.example").Select(it => it.Text)];
     }
 
     private async Task Ask(string kind = "ny", string draft = Draft)

@@ -21,7 +21,10 @@ internal static class AccountWords
             "did not arrive. Is the address right?"];
         public string TheMailTo => words["E-posten til", "E-posten til", "The e-mail to"];
         public string MailAtOnce => words["Med en gang", "Med ein gong", "Straight away"];
-        public string MailDaily => words["Én gang om dagen", "Éin gong om dagen", "Once a day"];
+        public string MailDaily => words[
+            "Én gang om dagen, men straks hvis dere må signere på nytt",
+            "Éin gong om dagen, men straks om de må signere på nytt",
+            "Once a day, but at once if you must sign again"];
         public string MailNever => words["Aldri", "Aldri", "Never"];
         public string PasskeyTitle => words[
             "Logg inn uten lenke neste gang", "Logg inn utan lenke neste gong", "Sign in without a link next time"];

@@ -173,6 +173,33 @@ public class FinishingByTheLead
         Assert.Equal([Kbt, Varres], answered.Response.Named.Select(it => it.Centre));
     }
 
+    [Fact]
+    public void a_correction_after_a_new_title_is_a_new_task()
+    {
+        var signed = asked.Signed(Varres);
+        var change = ConsultationChange.None with { Title = "Mer tvang" };
+        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon));
+
+        var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
+
+        Assert.Distinct(new[] { asked, renamed, corrected }.Select(it => TasksOf(Varres, it).Single().Change));
+    }
+
+    [Fact]
+    public void a_late_correction_asks_only_the_parties_whose_answer_it_sets_aside()
+    {
+        var text = Corrected(asked.Signed(Bikuben), "Vi avviser forslaget.").Signed(Varres);
+        var late = text.After(text.Due(dayAfter));
+
+        var corrected = Corrected(late, "Vi avviser alt.");
+
+        Assert.True(TasksOf(Varres, corrected).Single().IsAskedAgain);
+        Assert.Empty(TasksOf(Bikuben, corrected));
+        Assert.Single(TasksOf(Bikuben, Corrected(late.Signed(Bikuben), "Vi avviser alt.")));
+    }
+
+    private static Consultation Corrected(Consultation text, string words) => text.After(text.Write(Kbt, 1, words));
+
     private static Consultation Asked(Quorum quorum) =>
         Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon));
 
