@@ -54,7 +54,7 @@ internal static class Amendment
         }
 
         var text = Join(merged);
-        return new(text, conflict ?? Unwritten(text, mySegments, theirSegments));
+        return new(text, conflict ?? Unwritten(text, mySegments, theirSegments) ?? MixedList(text, proposed, current));
     }
 
     /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
@@ -133,6 +133,17 @@ internal static class Amendment
         }
 
         var passage = current.Find(it => !it.IsBreak && surplus.Contains(it.Text, StringComparison.Ordinal));
+        return new(Wanted: "", passage?.Text ?? "", passage?.From ?? 0);
+    }
+
+    private static AmendmentConflict? MixedList(string merged, string proposed, string current)
+    {
+        if (IntroducedList.Mixed(merged, proposed, current).FirstOrDefault() is not { } mixed)
+        {
+            return null;
+        }
+
+        var passage = IntroducedList.In(current).FirstOrDefault(mixed.Resembles)?.Passage;
         return new(Wanted: "", passage?.Text ?? "", passage?.From ?? 0);
     }
 }

@@ -51,11 +51,13 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
         }
     }
 
-    /// <summary>Marks changes as conflicts if together they would make a sentence that neither side wrote.</summary>
+    /// <summary>Marks changes as conflicts if together they would make a sentence or list that nobody wrote.</summary>
     public Merge BySentences()
     {
         var written = SentencesOf(it => it.Mine).Concat(SentencesOf(it => it.Theirs)).Select(it => it.Text).ToHashSet();
-        Queue<Segment> mixed = new(SentencesOf(Result).Where(it => !written.Contains(it.Text)));
+        var sentences = SentencesOf(Result).Where(it => !written.Contains(it.Text));
+        var lists = IntroducedList.Mixed(TextOf(Result), TextOf(it => it.Mine), TextOf(it => it.Theirs));
+        Queue<Segment> mixed = new(sentences.Concat(lists.Select(it => it.Passage)).OrderBy(it => it.From));
         var parts = Parts.ToBuilder();
         var offset = 0;
         foreach (var (index, part) in Parts.Index())
@@ -76,8 +78,10 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
 
         static string Result(MergePart part) => part.Kind == PartKind.OnlyTheirs ? part.Theirs : part.Mine;
 
+        string TextOf(Func<MergePart, string> side) => string.Concat(Parts.Select(side));
+
         IEnumerable<Segment> SentencesOf(Func<MergePart, string> side) =>
-            SentenceSplitter.Split(string.Concat(Parts.Select(side)), endsWithLine: true).Where(it => !it.IsBreak);
+            SentenceSplitter.Split(TextOf(side), endsWithLine: true).Where(it => !it.IsBreak);
     }
 
     /// <summary>Groups the changes that conflict with each other. Adjacent changes stay separate.</summary>

@@ -1,0 +1,71 @@
+using System.Text.RegularExpressions;
+
+namespace NetworkBackend.Shared.Texts;
+
+/// <summary>
+/// A list with the sentence that introduces it. Each item continues that sentence, so one person's "ikke" before the
+/// list and another's in an item would merge into the opposite of both.
+/// </summary>
+/// <param name="Passage">The list, from the start of that sentence.</param>
+/// <param name="Items">The sentences of its items, each with a hash of the sentences that it continues.</param>
+internal sealed partial record IntroducedList(Segment Passage, List<(int Context, string Sentence)> Items)
+{
+    private const string Marker = @"(?:\\?[-*+–—•]|(?:\d{1,3}|[a-zA-Z])\\?[.)])[ \t]+";
+
+    /// <summary>The lists of a merge in which an item has an introduction that it has in neither edit.</summary>
+    public static IEnumerable<IntroducedList> Mixed(string merged, string mine, string theirs)
+    {
+        var written = In(mine).Concat(In(theirs)).SelectMany(it => it.Items).ToHashSet();
+        return In(merged).Where(it => !written.IsSupersetOf(it.Items));
+    }
+
+    public static IEnumerable<IntroducedList> In(string text)
+    {
+        var previousEnd = 0;
+        foreach (var list in ListOfItems().Matches(text).AsEnumerable())
+        {
+            var introduction = SentencesOf(text[previousEnd..list.Index]).LastOrDefault();
+            if (introduction is null or { Text: ['#', ..] })
+            {
+                introduction = new(list.Index - previousEnd, Text: "");
+            }
+
+            var start = previousEnd + introduction.From;
+            previousEnd = list.Index + list.Length;
+            yield return new(new(start, text[start..previousEnd].TrimEnd()), ItemsOf(list, introduction.Text));
+        }
+    }
+
+    /// <summary>True if the other list has the same introduction, or one of the same items.</summary>
+    public bool Resembles(IntroducedList other) => Items[0].Context == other.Items[0].Context
+        || Items.IntersectBy(other.Items.Select(it => it.Sentence), it => it.Sentence).Any();
+
+    /// <summary>An indented item also continues the item above it.</summary>
+    private static List<(int Context, string Sentence)> ItemsOf(Match list, string introduction)
+    {
+        List<(int, string)> items = [];
+        Stack<(int Indent, int Context)> parents = new([(-1, HashCode.Combine(introduction))]);
+        foreach (var (indent, item) in list.Groups["indent"].Captures.Zip(list.Groups["item"].Captures))
+        {
+            while (parents.Peek().Indent >= indent.Length)
+            {
+                parents.Pop();
+            }
+
+            var context = parents.Peek().Context;
+            var sentences = SentencesOf(item.Value);
+            items.AddRange(sentences.Select(it => (context, it.Text)));
+            parents.Push((indent.Length, HashCode.Combine(context, sentences[^1].Text)));
+        }
+
+        return items;
+    }
+
+    private static List<Segment> SentencesOf(string text) => SentenceSplitter.Split(text).FindAll(it => !it.IsBreak);
+
+    /// <summary>Also matches the dashes and letters that people type. An item can go on in the next lines.</summary>
+    [GeneratedRegex(
+        $@"(?>^(?<indent>[ \t]*){Marker}(?<item>\S.*(?:\n(?![ \t]*{Marker})[ \t]*[^\s#].*)*)(?:[ \t\r]*\n)*)+",
+        RegexOptions.Multiline)]
+    private static partial Regex ListOfItems();
+}

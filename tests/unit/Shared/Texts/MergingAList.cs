@@ -1,0 +1,54 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Shared.Texts;
+using NetworkBackend.Web.Desk.Versions;
+
+namespace NetworkBackend.Tests.Texts;
+
+/// <summary>One person writes "ikke" at the first mark of a text, and another at the second.</summary>
+public class MergingAList
+{
+    [Theory]
+    [InlineData("Vi ber om at kommunen¹\n\n- bare² tar egenandel\n- stenger")]
+    [InlineData("Vi ber om at kommunen¹\n\n–² tar egenandel")]
+    [InlineData("Takk. Kommunen skal¹:\n1. stenge\n2.² ta betalt\n\nHilsen oss.")]
+    [InlineData("Dette vil vi¹.\n\na) Stenge.\n\nb) Ta² betalt.")]
+    [InlineData("- Staten skal¹\n  - stenge\n  -² ta betalt\n- Takk")]
+    [InlineData("Vi vil¹ at\n\n- staten\n  -² tar betalt")]
+    [InlineData("Vi vil¹ at\nkommunen\n\n* stenger\n  huset\n* tar\n  heller² betalt")]
+    public void changes_to_an_item_and_its_introduction_collide(string marked)
+    {
+        var (before, one, other) = Edits(marked);
+
+        Assert.All(new[] { (Mine: one, Theirs: other), (Mine: other, Theirs: one) }, edits =>
+        {
+            var saved = Saved(before, edits.Mine, edits.Theirs);
+            var conflict = Amendment.MergeInto(before, edits.Mine, edits.Theirs).Conflict;
+            Assert.Equal(edits, (saved.Mine, saved.Theirs));
+            Assert.Contains("ikke", conflict?.Now, StringComparison.Ordinal);
+        });
+    }
+
+    [Theory]
+    [InlineData("Kommunen skal\n\n-¹ stenge\n-² ta betalt")]
+    [InlineData("Vi er¹ glade. Kommunen skal\n\n-² ta betalt")]
+    [InlineData("Kommunen skal¹\n\n- stenge\n\nStaten skal\n\n-² ta betalt")]
+    [InlineData("- Staten skal¹\n  - stenge\n- Fylket skal\n  -² ta betalt")]
+    [InlineData("Vi mener:\n\n- Det haster¹. Vi venter².")]
+    public void independent_changes_are_merged(string marked)
+    {
+        var (before, one, other) = Edits(marked);
+        var both = Written(marked, " ikke", " ikke");
+
+        Assert.Equal(both, Saved(before, one, other).Both);
+        Assert.Equal(new(both, Conflict: null), Amendment.MergeInto(before, one, other));
+    }
+
+    private static MergedText Saved(string before, string mine, string theirs) =>
+        MergedText.Of(SectionHistory.PartsOf(Merge.Of(before, mine, theirs).BySentences()));
+
+    private static (string Before, string One, string Other) Edits(string marked) =>
+        (Written(marked, "", ""), Written(marked, " ikke", ""), Written(marked, "", " ikke"));
+
+    private static string Written(string marked, string first, string second) =>
+        marked.Replace("¹", first, StringComparison.Ordinal).Replace("²", second, StringComparison.Ordinal);
+}
