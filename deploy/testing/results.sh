@@ -23,7 +23,8 @@ start_tests() {
     export DOTNET_TC_CallCountThreshold=0x400
     TEST_PROGRESS_FILE="$results/progress" TMPDIR=$temporary \
       dotnet test "$root/tests/$project/$output/NetworkBackend.Tests.${project^}.dll" --nologo "${options[@]}" \
-      --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' -- "$@" >"$results/log" 2>&1
+      --results-directory "$results" --logger 'console;verbosity=minimal' --logger 'trx;LogFileName=results.trx' \
+      -- RunConfiguration.CollectSourceInformation=false "$@" >"$results/log" 2>&1
     echo "$? $((SECONDS - began))" >"$results/end"
   ) &
   running+=("$! $results")

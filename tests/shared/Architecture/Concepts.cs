@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json.Serialization;
 using NetworkBackend.Shared.Journals;
@@ -7,6 +8,9 @@ namespace NetworkBackend.Tests.Architecture;
 /// <summary>The concepts of the core and the grains that keep them.</summary>
 internal static class Concepts
 {
+    // Tests ask for these once for each stored event, and reading attributes is slow.
+    private static readonly ConcurrentDictionary<Type, string[]> eventNames = [];
+
     public static IEnumerable<Type> GrainClasses { get; } = [
         .. typeof(IAggregateDefinition<,>).Assembly.GetTypes().Where(it => it is { IsClass: true, IsAbstract: false } && it.IsAssignableTo(typeof(Grain)))];
 
@@ -40,8 +44,10 @@ internal static class Concepts
         select All.Single(it => Parts(it).SequenceEqual(parameter.ParameterType.GetGenericArguments()));
 
     /// <summary>The names under which a concept's events stand in the journal.</summary>
-    public static IEnumerable<string> EventNames(Type events) =>
-        events.GetCustomAttributes<JsonDerivedTypeAttribute>().Select(it => (string)it.TypeDiscriminator!);
+    public static IEnumerable<string> EventNames(Type events) => eventNames.GetOrAdd(events, ReadEventNames);
+
+    private static string[] ReadEventNames(Type events) =>
+        [.. events.GetCustomAttributes<JsonDerivedTypeAttribute>().Select(it => (string)it.TypeDiscriminator!)];
 
     private static Type? Contract(Type type) =>
         type.GetInterfaces().SingleOrDefault(it => it.IsGenericType && it.GetGenericTypeDefinition() == typeof(IAggregateDefinition<,>));

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Backups;
 [Collection(Server.Scripts)]
 public class RestoringABackup
 {
-    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
+    [Theory, OnDatabases]
     public async Task brings_back_what_was_acknowledged_before_it_began(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);

@@ -15,7 +15,14 @@ public class ReadingWhatAReleaseWrote
 
     public static TheoryData<string, string> Variants => OtherData(Release.All);
 
-    [Theory, MemberData(nameof(Versions))]
+    /// <summary>
+    /// The oldest data passes every migration, and the newest has every feature. A short run reads the releases between
+    /// them only on PostgreSQL.
+    /// </summary>
+    public static TheoryData<string> VersionsOnSqlite =>
+        Trials.AreLong ? Versions : [Release.All[0].Version, Release.All[^1].Version];
+
+    [Theory, MemberData(nameof(VersionsOnSqlite))]
     public async Task verifies_it_and_answers_as_it_was_answered(string version)
     {
         await using var data = GoldenData.Of(new(version));

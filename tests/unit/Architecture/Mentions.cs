@@ -9,7 +9,7 @@ internal static class Mentions
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
     /// <summary>The types that it mentions.</summary>
-    public static IReadOnlySet<Type> Of(Type type) => Types(type).SelectMany(Parts).ToHashSet();
+    public static IReadOnlySet<Type> Of(Type type) => Types(type).Distinct().SelectMany(Parts).ToHashSet();
 
     /// <summary>The names of the assemblies whose types it mentions.</summary>
     public static IReadOnlySet<string> Assemblies(Type type) => Of(type).Select(it => it.Assembly.GetName().Name!).ToHashSet(StringComparer.Ordinal);

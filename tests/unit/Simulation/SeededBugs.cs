@@ -11,7 +11,11 @@ public class SeededBugs(ITestOutputHelper output)
     private static readonly int atLeast = Trials.Size(1, 40, 40);
 
     /// <summary>The seed to begin with, for a mistake that shows late; the others show within the first few.</summary>
-    private static readonly Dictionary<Bug, int> begins = new() { [Bug.PipelineCheckedByCommand] = 1690 };
+    private static readonly Dictionary<Bug, int> begins = new()
+    {
+        [Bug.PipelineCheckedByCommand] = 1690,
+        [Bug.PipelineNotChecked] = 160,
+    };
 
     public static TheoryData<string> All => [.. Enum.GetNames<Bug>().Where(it => it != nameof(Bug.None))];
 

@@ -20,8 +20,9 @@ public class TheConfigurationDocument
     [Fact]
     public void has_every_option_with_a_comment_and_a_name_of_its_own()
     {
-        Assert.All(OptionReader.All, it => Assert.Contains($"| `{it.Name}` |", OptionsDocument.Markdown(), StringComparison.Ordinal));
-        Assert.DoesNotContain("|  |\n", OptionsDocument.Markdown(), StringComparison.Ordinal);
+        var page = OptionsDocument.Markdown();
+        Assert.All(OptionReader.All, it => Assert.Contains($"| `{it.Name}` |", page, StringComparison.Ordinal));
+        Assert.DoesNotContain("|  |\n", page, StringComparison.Ordinal);
         Assert.Equal(OptionReader.All.Length, OptionReader.All.Select(it => it.Variable).Distinct().Count());
     }
 }

@@ -11,8 +11,8 @@ namespace NetworkBackend.Tests.Gateway.Running;
 /// <summary>An issuer of tokens on this machine: it describes itself, shows its public keys, and signs whatever a test wants.</summary>
 internal sealed class TestIssuer : IAsyncDisposable
 {
-    // Making an RSA key takes a tenth of a second, and every gateway of a test has three. So each name has one key for the whole run.
-    private static readonly ConcurrentDictionary<string, Lazy<RSAParameters>> made = [];
+    // Making or importing an RSA key is slow, and every gateway has three. So each name has one key for the whole run.
+    private static readonly ConcurrentDictionary<string, Lazy<RSA>> made = [];
     private readonly ScriptedServer server = ScriptedServer.Start();
     private readonly Dictionary<string, RSA> keys = [];
 
@@ -21,7 +21,7 @@ internal sealed class TestIssuer : IAsyncDisposable
         WellKnown = $"/.well-known/{wellKnown}";
         foreach (var kid in kids)
         {
-            keys[kid] = RSA.Create(made.GetOrAdd($"{wellKnown} {kid}", _ => new(MakeKey)).Value);
+            keys[kid] = made.GetOrAdd($"{wellKnown} {kid}", _ => new(MakeKey)).Value;
         }
 
         Shows(kids);
@@ -91,20 +91,9 @@ internal sealed class TestIssuer : IAsyncDisposable
         return $"{text}.{Base64UrlEncoder.Encode(signer.Sign(Encoding.ASCII.GetBytes(text)))}";
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await server.DisposeAsync();
-        foreach (var key in keys.Values)
-        {
-            key.Dispose();
-        }
-    }
+    public ValueTask DisposeAsync() => server.DisposeAsync();
 
-    private static RSAParameters MakeKey()
-    {
-        using var key = RSA.Create(2048);
-        return key.ExportParameters(includePrivateParameters: true);
-    }
+    private static RSA MakeKey() => RSA.Create(2048);
 
     private static byte[] Bytes(JsonObject json) => Encoding.UTF8.GetBytes(json.ToJsonString());
 }

@@ -25,7 +25,8 @@ public class RandomSeats
             {
                 var what = story.Step();
                 done[what] = done.GetValueOrDefault(what) + 1;
-                Assert.True(story.Wrong() is null, $"seed {Trials.Seed + i}, step {step}, {what}: {story.Wrong()}");
+                var violation = story.Wrong();
+                Assert.True(violation is null, $"seed {Trials.Seed + i}, step {step}, {what}: {violation}");
             }
         }
 

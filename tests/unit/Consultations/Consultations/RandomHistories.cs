@@ -26,7 +26,8 @@ public class RandomHistories
             {
                 var what = story.Step();
                 done[what] = done.GetValueOrDefault(what) + 1;
-                Assert.True(story.Wrong() is null, $"seed {seed}, step {i}, {what}: {story.Wrong()}");
+                var violation = story.Wrong();
+                Assert.True(violation is null, $"seed {seed}, step {i}, {what}: {violation}");
             }
         }
 

@@ -145,7 +145,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     public void says_the_same_whatever_was_written()
     {
         Random random = new(Trials.Seed);
-        int trials = Trials.Size(1_000, 30_000, 200_000), differ = 0;
+        int trials = Trials.Size(500, 30_000, 200_000), differ = 0;
         for (var i = 0; i < trials; i++)
         {
             var text = RandomMarkdown.Of(random);

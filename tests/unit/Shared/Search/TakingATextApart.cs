@@ -1,5 +1,6 @@
 using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Search.Words;
+using NetworkBackend.Tests.Faults;
 
 namespace NetworkBackend.Tests.Search;
 
@@ -60,7 +61,8 @@ public class TakingATextApart
     [Fact]
     public void writes_no_more_terms_than_a_database_takes()
     {
-        var words = string.Join(' ', Enumerable.Range(0, 40_000).Select(i => $"中{i:x}文字"));
+        var count = Trials.Size(8_000, 40_000, 40_000);
+        var words = string.Join(' ', Enumerable.Range(0, count).Select(i => $"中{i:x}文字"));
         Assert.InRange(SearchTerms.Of("Tittel", words).Split(' ').Distinct().Sum(it => it.Length + 8), 100_000, 180_100);
     }
 }

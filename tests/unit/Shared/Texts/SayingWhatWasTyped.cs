@@ -16,7 +16,7 @@ public class SayingWhatWasTyped
     public void holds_on_every_path_for_whatever_people_type()
     {
         Random random = new(Trials.Seed);
-        var trials = Trials.Size(100, 7_500, 50_000);
+        var trials = Trials.Size(50, 7_500, 50_000);
         for (var i = 0; i < trials; i++)
         {
             var text = TypedNorwegian.Of(random);

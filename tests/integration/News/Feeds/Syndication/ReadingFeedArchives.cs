@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Xml.Linq;
+using NetworkBackend.Tests.Faults;
 using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
 
@@ -13,12 +14,12 @@ public class ReadingFeedArchives(RunningGateway gateway)
 {
     private const string Id = "tag:recoveryknutepunkt.no,2018:updates/";
 
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Trials.Size(1, 2, 2))];
+
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     /// <summary>RFC 5005, section 4: the document and its archives, from the newest to the oldest; what a newer one says of an entry holds.</summary>
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
+    [Theory, MemberData(nameof(Seeds))]
     public async Task says_the_whole_feed_together_with_them(int seed)
     {
         var random = new Random(seed);
