@@ -10,7 +10,10 @@ namespace NetworkBackend.Shared.Texts;
 /// <param name="Items">The sentences of its items, each with a hash of the sentences that it continues.</param>
 internal sealed partial record IntroducedList(Segment Passage, List<(int Context, string Sentence)> Items)
 {
-    private const string Marker = @"(?:\\?[-*+–—•]|(?:\d{1,3}|[a-zA-Z])\\?[.)])[ \t]+";
+    private const string Month = "januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember";
+
+    /// <summary>A line that begins with a date, as "1. januar", is no item.</summary>
+    private const string Marker = $@"(?!\d+\\?\. (?:{Month})\b)(?:\\?[-*+–—•]|(?:\d{{1,3}}|[a-zA-Z])\\?[.)])[ \t]+";
 
     /// <summary>The lists of a merge in which an item has an introduction that it has in neither edit.</summary>
     public static IEnumerable<IntroducedList> Mixed(string merged, string mine, string theirs)
