@@ -21,9 +21,14 @@ public sealed class TryingARestore : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await storage.DisposeAsync();
-        await database.DisposeAsync();
-        await scratch.DisposeAsync();
+        // A test that was skipped for lack of PostgreSQL has opened nothing.
+        if (storage is not null)
+        {
+            await storage.DisposeAsync();
+            await database.DisposeAsync();
+            await scratch.DisposeAsync();
+        }
+
         Directory.Delete(backups, recursive: true);
     }
 
