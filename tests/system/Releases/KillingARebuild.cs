@@ -13,7 +13,7 @@ public class KillingARebuild
     private static readonly string[] words = ["recovery", "senter", "kurs", "høring", "nettverk"];
 
     [PostgresTheory, InlineData(""), InlineData("postgres")]
-    public async Task the_next_start_finishes_it_with_the_same_search_results(string variant)
+    public async Task the_next_start_finishes_the_rebuild_with_the_same_search_results(string variant)
     {
         await using var data = await GoldenData.Of(release, variant);
         var now = GoldenAnswers.TimeOf(release, variant);

@@ -10,14 +10,15 @@ public class FollowingAMirror
     private static readonly UpdateChange bare = new(Content.Texts, Topics: [], Tags: [], Networks: [], Invite: null);
 
     [Fact]
-    public void labels_do_not_lock() => Assert.False(mirrored.With(mirrored.WritingOf(labelled, Noon)).IsLocked);
+    public void new_labels_leave_the_post_unlocked() =>
+        Assert.False(mirrored.With(mirrored.WritingOf(labelled, Noon)).IsLocked);
 
     [Fact]
-    public void labels_with_a_picture_lock() =>
+    public void new_labels_with_a_picture_lock_the_post() =>
         Assert.True(mirrored.With(mirrored.WritingOf(labelled with { Picture = new("pic-aaaaaaaa") }, Noon)).IsLocked);
 
     [Fact]
-    public void labels_that_locked_in_an_earlier_release_still_do() =>
+    public void a_post_locked_by_labels_in_an_earlier_release_stays_locked() =>
         Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLocked);
 
     [Fact]
