@@ -17,7 +17,7 @@ public sealed class ErasingPeople
     private static readonly PersonDetails details = new("Kari Nordmann", "kari@senteret.example");
     private static readonly string digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{details.Name} {details.Email}")));
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task leaves_no_trace_in_any_table_and_the_chain_whole(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);

@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 public class TheExamples
 {
     /// <summary>With NETWORK_TEST_WRITE=1 they are written anew.</summary>
-    [Fact]
+    [Fact, Trait("Size", "rest")]
     public async Task are_written_from_the_story()
     {
         Skipping.Unless(

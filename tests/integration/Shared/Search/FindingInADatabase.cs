@@ -15,7 +15,7 @@ public class FindingInADatabase
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task gives_what_a_model_gives_in_its_order(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
@@ -42,7 +42,7 @@ public class FindingInADatabase
     }
 
     /// <summary>Two in the same millisecond, and as many as one likes, whose numbers would be the same by chance.</summary>
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task keeps_apart_what_would_have_the_same_number(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
@@ -64,7 +64,7 @@ public class FindingInADatabase
             await storage.Rows.Query($"SELECT number FROM search_document WHERE id = 'act-0'", row => row.Long("number"), none)));
     }
 
-    [Theory, OnDatabases]
+    [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task keeps_to_a_stretch_of_time(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
