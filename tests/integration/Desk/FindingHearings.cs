@@ -69,7 +69,7 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.Matches($"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si", person.Text);
         await person.Open($"/desk/{centre}");
         await person.Follow("Høring – ettervern etter rusbehandling");
-        Assert.Contains("Helse- og omsorgsdepartementet · Frist", person.Text, StringComparison.Ordinal);
+        Assert.Contains("Helse- og omsorgsdepartementet · 26/4711 · Frist", person.Text, StringComparison.Ordinal);
 
         // "We do not answer" is one centre's answer, and can be taken back.
         await person.Press("Vi svarer ikke på denne");
