@@ -24,6 +24,14 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     public Task shows_each_secret_only_to_those_who_may_see_it() => Compare(table.Parts.Values.Select(it => it[0]));
 
     [Fact]
+    public Task a_stranger_reads_a_participant_nowhere()
+    {
+        var rows = table.Rows.Where(row => row.Seen.Values.Any(it => it.Split(", ").Contains("participant"))).ToList();
+        Assert.Contains(rows, it => it.Name == "getRegistration");
+        return Compare(rows);
+    }
+
+    [Fact]
     public Task shows_each_link_what_its_kind_allows() => Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
 
     [Fact]

@@ -12,7 +12,6 @@ using SiloHost = NetworkBackend.Tests.Silo.SiloHost;
 namespace NetworkBackend.Tests.Activities;
 
 /// <summary>Being at a recovery event hints at somebody's health.</summary>
-[Trait("Size", "rest")]
 public class KeepingWhoTakesPartPrivate
 {
     private static readonly CancellationToken none = CancellationToken.None;
@@ -20,7 +19,7 @@ public class KeepingWhoTakesPartPrivate
     private static readonly Caller kari = new(new PersonId("per-kkkkkkkkkkkk"), Bikuben, Role.Reader, [], new("key-kkkkkkkkkkkk"));
     private static readonly Caller per = kari with { Person = new PersonId("per-pppppppppppp"), Key = new("key-pppppppppppp") };
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task leaves_the_person_and_their_key_in_one_table_alone(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
@@ -55,7 +54,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Null((await there.Registration(kari, hers, none)).Value!.Person);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task ends_by_itself_after_the_days_that_were_said_and_leaves_the_counts(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -76,7 +75,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task ends_a_week_after_signing_off_also_if_the_server_was_stopped(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -102,7 +101,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Null(Assert.Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task shows_a_centre_that_joined_later_the_names_on_the_day_and_never_the_notes(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
@@ -130,7 +129,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Equal(new RegistrantDetails("eva", null, null, null, null), (await Seen(Kbt))[0]);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task gives_the_seat_of_an_erased_person_to_whoever_waits(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
@@ -149,7 +148,7 @@ public class KeepingWhoTakesPartPrivate
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
 
-    [Theory, OnDatabases]
+    [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task ends_when_the_person_is_erased_who_can_export_it_before(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
