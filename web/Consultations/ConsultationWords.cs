@@ -47,6 +47,8 @@ internal static class ConsultationWords
             "The response on the website of those who asked"];
         public string ExceptSections => words["unntatt del", "unnateke del", "except section"];
 
+        public string HaveNotSigned => words["Har ikke skrevet under", "Har ikkje skrive under", "Not signed by"];
+
         /// <summary>How many have signed, e.g. "5 sentre har skrevet under".</summary>
         public string Signed(int number) => number == 1 ? words[
             "Ett senter har skrevet under", "Eitt senter har skrive under", "One centre has signed"]
@@ -109,5 +111,7 @@ internal static class ConsultationWords
     }
 
     /// <summary>Centres that disagree or abstain are named in the response, but have not signed it.</summary>
-    public static int Signatures(SubmissionView sent) => sent.Signatories.Count(it => it.Verdict is Verdict.Sign or Verdict.SignExcept);
+    public static bool HasSigned(Signatory party) => party.Verdict is Verdict.Sign or Verdict.SignExcept;
+
+    public static int Signatures(SubmissionView sent) => sent.Signatories.Count(HasSigned);
 }

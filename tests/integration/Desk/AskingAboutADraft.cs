@@ -68,6 +68,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Contains("er endret mens du leste", lead.Text, StringComparison.Ordinal);
         await lead.Press(Finish);
         Assert.Matches($@"(?s)ikke står bak.*({partyId}\s*Signerer ikke.*){{2}}", await PublicPage());
+        Assert.Matches($@"har skrevet under\s*{leadId}\s*Signert\s*Har ikke skrevet under\s*{partyId}", party.Text);
         Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
         Assert.Matches(
             @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$", party.Page.QuerySelector(".text section")!.TextContent);
