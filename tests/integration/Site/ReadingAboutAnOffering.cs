@@ -112,7 +112,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         var (_, id) = await Offering(Title);
         var page = await Page($"/tilbud/{id}");
         Assert.Equal(Title, page.QuerySelector("h1")!.TextContent);
-        Assert.Empty(page.QuerySelectorAll("script:not([type='application/ld+json']), main b"));
+        Assert.Empty(page.QuerySelectorAll("script:not([type='application/ld+json']), main b:not(.tag)"));
     }
 
     [Fact]

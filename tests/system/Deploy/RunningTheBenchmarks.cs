@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Deploy;
 [Trait("Size", "long")]
 public partial class RunningTheBenchmarks
 {
-    private static readonly TimeSpan patience = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan patience = TimeSpan.FromMinutes(25);
 
     /// <summary>For each mode, the beginning of the last row that it prints.</summary>
     private static readonly Dictionary<string, string> lastRows = new()

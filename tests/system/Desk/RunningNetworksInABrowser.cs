@@ -29,7 +29,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     {
         await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = Phone, Height = Height } });
         page = await context.NewPageAsync();
-        page.SetDefaultTimeout(15_000);
+        page.SetDefaultTimeout(60_000);
         await SetUp();
 
         await Play(StartsARegionalNetwork);

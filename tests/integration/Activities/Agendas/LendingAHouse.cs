@@ -1,4 +1,6 @@
 using System.Text;
+using NetworkBackend.Calendars;
+using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Tests.Activities.Access;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Running;
@@ -107,7 +109,7 @@ public class LendingAHouse(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var centre = await gateway.Centre();
-        var date = RestartedServer.Day(2);
+        var date = $"{ComingOrdinaryDay():O}";
         var id = section == "tilbud"
             ? await Offering(gateway, owner, centre)
             : await Activity(gateway, owner, centre, listed: true, date);
@@ -213,6 +215,10 @@ public class LendingAHouse(RunningGateway gateway)
         (await on.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         return id;
     }
+
+    private static DateOnly ComingOrdinaryDay() => Enumerable.Range(2, 7)
+        .Select(Oslo.DayOf(TestClock.Now).AddDays)
+        .First(day => PublicHolidays.On(day) is null && PublicHolidays.EveOn(day) is null);
 
     private static async Task<string> Offering(RunningGateway on, string owner, string centre)
     {

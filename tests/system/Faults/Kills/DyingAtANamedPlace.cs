@@ -12,7 +12,7 @@ public partial class DyingAtANamedPlace
 {
     private static readonly string[] others = [
         "before-tell", "after-tell", "backup-", "restore-", "move-", "before-import", "before-poll-recorded", "before-subscription-recorded",
-        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted"];
+        "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted", "rebuild-"];
 
     /// <summary>Every place that the code names in the write path, on every database. The short run has the two beside the commit.</summary>
     public static TheoryData<string, DatabaseKind> Places()
