@@ -13,17 +13,25 @@ internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumen
     /// <summary>Without indentation, which would double the size.</summary>
     private static readonly JsonSerializerOptions compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, MaxDepth = 256 };
 
-    private volatile Representation? made;
+    private readonly SharedResult<Representation> generated = new();
 
     /// <summary>The served document, parsed.</summary>
-    public async Task<JsonElement> Read(CancellationToken cancellation) => JsonSerializer.Deserialize<JsonElement>((made ??= await Make(cancellation)).Body);
-
-    public async Task Serve(HttpContext http) => await (made ??= await Make(http.RequestAborted)).Serve(http, "public, no-cache");
-
-    private async Task<Representation> Make(CancellationToken cancellation)
+    public async Task<JsonElement> Read(CancellationToken cancellation)
     {
-        var document = await provider.GetOpenApiDocumentAsync(cancellation);
-        var indented = await document.SerializeAsync(OpenApiSpecVersion.OpenApi3_1, OpenApiConstants.Json, cancellation);
+        var document = await generated.Get(Generate, cancellation);
+        return JsonSerializer.Deserialize<JsonElement>(document.Body);
+    }
+
+    public async Task Serve(HttpContext http)
+    {
+        var document = await generated.Get(Generate, http.RequestAborted);
+        await document.Serve(http, "public, no-cache");
+    }
+
+    private async Task<Representation> Generate()
+    {
+        var document = await provider.GetOpenApiDocumentAsync();
+        var indented = await document.SerializeAsync(OpenApiSpecVersion.OpenApi3_1, OpenApiConstants.Json);
         var body = JsonSerializer.SerializeToUtf8Bytes(JsonSerializer.Deserialize<JsonElement>(indented), compact);
         return new(body, "application/json; charset=utf-8", EntityTag.Of(body), System.IO.Compression.CompressionLevel.Optimal);
     }

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.IO.Compression;
 using System.Text;
-using System.Text.Json;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Conditionals;
 using MenuGroup = (string Name, System.Collections.Generic.IReadOnlyList<(string Address, string Name)> Pages);
@@ -15,19 +14,20 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
 
     private static readonly string[] readers = ["Everybody", "Coordinators", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
 
-    private volatile Rendered? rendered;
+    private readonly SharedResult<Rendered> rendering = new();
 
     /// <summary>The page at a path; null if there is none. The filter applies to the front page's list of operations.</summary>
     public async ValueTask<Representation?> Find(string address, string filter, CancellationToken cancellation)
     {
-        rendered ??= Render(await description.Read(cancellation));
+        var rendered = await rendering.Get(Render, cancellation);
         return address == FrontPage && filter.Length > 0
             ? Front(rendered.Chapters, filter)
             : rendered.Pages.GetValueOrDefault(address);
     }
 
-    private Rendered Render(JsonElement document)
+    private async Task<Rendered> Render()
     {
+        var document = await description.Read(CancellationToken.None);
         var chapters = Chapter.All(document);
         Dictionary<string, Representation> pages = new(StringComparer.Ordinal)
         {
