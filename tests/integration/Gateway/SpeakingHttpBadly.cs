@@ -66,7 +66,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
         var answer = new StringBuilder();
         var buffer = new byte[4096];
         while (!answer.ToString().Contains("traceId", StringComparison.Ordinal)
-            && await stream.ReadAsync(buffer).AsTask().WaitAsync(TimeSpan.FromSeconds(10)) is > 0 and var read)
+            && await stream.ReadAsync(buffer).AsTask().WaitAsync(TimeSpan.FromSeconds(60)) is > 0 and var read)
         {
             answer.Append(Encoding.ASCII.GetString(buffer, 0, read));
         }

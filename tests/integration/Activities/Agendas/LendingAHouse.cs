@@ -109,7 +109,7 @@ public class LendingAHouse(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var centre = await gateway.Centre();
-        var date = $"{ComingOrdinaryDay():O}";
+        var date = $"{ComingNonHoliday():O}";
         var id = section == "tilbud"
             ? await Offering(gateway, owner, centre)
             : await Activity(gateway, owner, centre, listed: true, date);
@@ -216,7 +216,7 @@ public class LendingAHouse(RunningGateway gateway)
         return id;
     }
 
-    private static DateOnly ComingOrdinaryDay() => Enumerable.Range(2, 7)
+    private static DateOnly ComingNonHoliday() => Enumerable.Range(2, 7)
         .Select(Oslo.DayOf(TestClock.Now).AddDays)
         .First(day => PublicHolidays.On(day) is null && PublicHolidays.EveOn(day) is null);
 

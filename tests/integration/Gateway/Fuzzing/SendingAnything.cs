@@ -21,7 +21,8 @@ public class SendingAnything
     /// <summary>As many different failures as somebody wants to read at once.</summary>
     private const int Enough = 40;
 
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
+    /// <summary>Finds hangs. Beside other tests, generating the OpenAPI document can take half a minute.</summary>
+    private static readonly TimeSpan patience = TimeSpan.FromSeconds(90);
 
     private static int Number => Trials.Size(600, 10_000, 100_000);
 
@@ -93,6 +94,7 @@ public class SendingAnything
                 catch (OperationCanceledException)
                 {
                     failures.TryAdd($"{attempt.Operation}: no answer in {patience}", $"{i} {attempt}");
+                    wire.Close(); // the late answer would count as that of the next request
                 }
             }
         })));

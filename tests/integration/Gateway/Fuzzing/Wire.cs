@@ -66,7 +66,7 @@ internal sealed class Wire(Uri address) : IDisposable
         return client;
     }
 
-    private void Close()
+    public void Close()
     {
         tcp?.Dispose();
         tcp = null;
