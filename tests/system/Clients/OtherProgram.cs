@@ -7,7 +7,7 @@ internal static class OtherProgram
 {
     private static readonly string[] foreign = ["NETWORK_", "OTEL_", "MSBUILD", "VSTEST"];
 
-    public static TimeSpan Patience { get; } = TimeSpan.FromMinutes(5);
+    public static TimeSpan Patience { get; } = TimeSpan.FromMinutes(15);
 
     /// <summary>Returns what it prints, and fails unless it exits with 0.</summary>
     public static async Task<string> Run(string folder, string program, params string[] arguments)

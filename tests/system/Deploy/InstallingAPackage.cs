@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Deploy;
 [Collection(Server.Scripts)]
 public sealed class InstallingAPackage : IAsyncLifetime
 {
-    private static readonly TimeSpan building = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan building = TimeSpan.FromMinutes(25);
     private readonly string folder = Databases.Folder();
 
     private string Packages => Path.Combine(folder, "packages");

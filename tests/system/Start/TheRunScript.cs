@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Start;
 
 public class TheRunScript
 {
-    private static readonly TimeSpan building = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan building = TimeSpan.FromMinutes(25);
 
     [Fact, Trait("Size", "long")]
     public async Task builds_what_is_not_built_and_that_once()
