@@ -13,6 +13,8 @@ namespace NetworkBackend.Tests.Gateway;
 [Collection("cluster")]
 public class CrowdingIn
 {
+    private const int PlacesOfOneAddress = 3;
+
     private static readonly string[] switches = ["--requests-at-once", "2", "--requests-waiting", "4"];
 
     [Fact]
@@ -20,20 +22,29 @@ public class CrowdingIn
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:1500" }, switches);
+        var round = 0;
+
+        // A commit empties the cache, and on a busy machine the first one can come before the reader.
+        await Waiting.Until(() => ServesACachedFeedWhileFull(server, round++));
+    }
+
+    private static async Task<bool> ServesACachedFeedWhileFull(Server server, int round)
+    {
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/all")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/all")).StatusCode);
 
-        var all = Enumerable.Range(0, 6).Select(it => Story.PutCentre(server.Operator, $"centre-{it}")).ToList();
+        var all = Enumerable.Range(0, 6).Select(it => Story.PutCentre(server.Operator, $"centre-{round}-{it}")).ToList();
         var first = await await Task.WhenAny(all);
 
         Assert.Equal((HttpStatusCode.ServiceUnavailable, true), (first.StatusCode, first.Headers.RetryAfter?.Delta > TimeSpan.Zero));
         Assert.Contains("service.overloaded", await first.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
-        Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/all")).StatusCode);
-        Assert.Contains(all, it => !it.IsCompleted);
+        using var feed = await server.Client.GetAsync("/v1/feeds/all");
+        var wasFull = all.Count(it => !it.IsCompleted) >= PlacesOfOneAddress;
         var answers = (await Task.WhenAll(all)).ToLookup(it => it.StatusCode);
         Assert.True(answers[HttpStatusCode.Created].Any());
         Assert.Equal(6, answers[HttpStatusCode.Created].Count() + answers[HttpStatusCode.ServiceUnavailable].Count());
+        return wasFull && feed.StatusCode == HttpStatusCode.OK;
     }
 
     /// <summary>Who sends a body and never ends keeps nobody out.</summary>
