@@ -16,7 +16,10 @@ internal sealed class Passage(int above, string anchor)
 
     public static ImmutableArray<Block> Of(string markdown, int above, string anchor)
     {
-        var html = HtmlSanitizer.OfMarkdown(PlainText.OfText(markdown));
+        var rendered = HtmlSanitizer.OfMarkdown(PlainText.OfText(markdown));
+
+        // Rendering decodes references such as &#3;, which can name characters that a document cannot contain.
+        var html = PlainText.OfText(rendered);
         var body = new HtmlParser().ParseDocument("").Body!;
         return new Passage(above, anchor).Blocks(new HtmlParser().ParseFragment(html, body));
     }

@@ -125,6 +125,23 @@ public class ExportingOffice
             document.MainDocumentPart.Document!.Descendants<FooterReference>().Single().Id!.Value);
     }
 
+    [Theory]
+    [InlineData("Før&#3;etter", "Før etter")]
+    [InlineData("Før&#x1B;etter", "Før etter")]
+    [InlineData("<p>Før&#xFFFF;etter</p>", "Føretter")]
+    [InlineData("<p>Før&#3etter</p>", "Før etter")]
+    [InlineData("<pre>Før&#1;etter</pre>", "Før etter")]
+    [InlineData("# Før&#8;etter", "Før etter")]
+    [InlineData("[Før&#3;etter](https://x.example/&#3;)", "Før etter")]
+    [InlineData("![Før&#3;etter](https://x.example/i.png)", "Før etter")]
+    public void a_reference_to_a_character_that_xml_forbids_is_replaced(string text, string expected)
+    {
+        using var document = Open(OfficeExport.Of(AResponse.With(text)));
+
+        Assert.Empty(Errors(document));
+        Assert.Contains(expected, document.MainDocumentPart!.Document!.Body!.InnerText, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void is_valid_whatever_was_written()
     {
