@@ -45,13 +45,18 @@ public class SendingThroughPostfix
         await Waiting.Until(() => guests.All(it => postfix.MessagesTo(it).Length > 0));
         await Waiting.Until(() => next.Errors.Contains("(450 4.1.2)", StringComparison.Ordinal));
 
+        // The repeated message can arrive last, when its guest already has the first copy.
+        await Waiting.Until(() => Delivered() > Guests);
+
         // Up to three messages are on their way at once.
-        Assert.InRange(guests.Sum(it => postfix.MessagesTo(it).Length), Guests + 1, Guests + 3);
+        Assert.InRange(Delivered(), Guests + 1, Guests + 3);
         foreach (var guest in guests)
         {
             Assert.Single(postfix.MessagesTo(guest).Select(IdOf).Distinct());
             Assert.All(postfix.MessagesTo(guest), it => Assert.Contains("https://network.example.org/pamelding/", it, StringComparison.Ordinal));
         }
+
+        int Delivered() => guests.Sum(it => postfix.MessagesTo(it).Length);
     }
 
     private static string IdOf(string message) => message.Split('\n').Single(it => it.StartsWith("Message-Id:", StringComparison.OrdinalIgnoreCase));
