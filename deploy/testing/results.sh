@@ -94,13 +94,14 @@ list_skipped() {
 }
 
 # Lists failed tests with their message, their servers' warnings and their line, and the running ones if a run was aborted: list_failures RESULTS
+# A message can quote random input with control characters, which grep would take for a binary file.
 list_failures() {
   awk '/^ *Failed .* \[.*\]$/ { sub(/^ *Failed /, ""); print; left = 8 }
     /^ *Stack Trace:/ { says = 0; at = 1 }
     /^Warnings of its servers:/ { left = 21 }
     says && left-- > 0 { print "   " $0 }
     at && /\/tests\/.*:line [0-9]+$/ { sub(/^.* in /, "    at "); print; at = 0 }
-    /^ *Error Message:/ { says = 1 }' "$1/log" | cut -c1-400 | grep . || tail -n 10 "$1/log"
+    /^ *Error Message:/ { says = 1 }' "$1/log" | cut -c1-400 | tr -d '\0' | grep --text . || tail -n 10 "$1/log"
   if grep -q -e 'Test Run Aborted' -e 'test run was aborted' "$1/log"; then
     grep -A 2 'test run was aborted' "$1/log" | cut -c1-300
     find "$1" -name 'Sequence*.xml' -exec grep -hoE '<Test [^>]*Completed="False"' {} + | sed -n 's/.*Name="\([^"]*\)".*/still ran: \1/p' | sort -u

@@ -35,6 +35,19 @@ public sealed class CountingTestResults
     }
 
     [Fact]
+    public async Task a_failure_that_quotes_control_characters_is_listed()
+    {
+        const string Failure = "  Failed Random.test [1 s]\n  Error Message:\n   seed 7: a\0b\u0003\n";
+        var folder = Databases.Folder();
+        await File.WriteAllTextAsync(Path.Combine(folder, "log"), Failure);
+        var script = Path.Combine(DeploymentFile.Root, "testing", "results.sh");
+
+        var output = await OtherProgram.Run(folder, "bash", "-c", ". \"$0\"; list_failures .", script);
+
+        Assert.StartsWith("Random.test [1 s]\n      seed 7: ab", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task skipped_tests_get_one_line_and_slow_tests_go_into_the_notes()
     {
         const string Results = """
