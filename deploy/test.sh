@@ -103,7 +103,6 @@ run_rest() {
 }
 
 run_long() {
-  local project
   begin_installing postgresql "${packages_of_rest[@]}" "${packages_of_long[@]}" TypeScript CSharp
   build_all
   compile_to_machine_code
@@ -111,13 +110,14 @@ run_long() {
   build_previous_release
   finish_installing
 
-  # Faults and clusters come first: the short runs cover least of them, so a failure is most likely there.
+  # The order shows failures early. The unit tests try many new random inputs in a few minutes, and the short runs cover
+  # least of faults and clusters.
+  start_tests unit unit ''
+  finish_tests
   run_system faults 'FullyQualifiedName~Tests.Faults.'
   run_system clusters 'FullyQualifiedName~Tests.Cluster.'
-  for project in unit integration; do
-    start_tests "$project" "$project" ''
-    finish_tests
-  done
+  start_tests integration integration ''
+  finish_tests
   run_system system 'FullyQualifiedName!~Tests.Cluster.&FullyQualifiedName!~Tests.Faults.'
   run_on 'at Christmas' 2026-12-24T15:00:00Z
   run_on 'while the clocks go back' 2026-10-25T00:58:00Z
