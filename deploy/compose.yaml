@@ -9,7 +9,7 @@ x-hardened: &hardened
 
 x-program: &program
   <<: *hardened
-  image: network-backend:0.8.0
+  image: network-backend:0.9.0
   pull_policy: never
   # Longer than the delay and the drain together.
   stop_grace_period: 30s
