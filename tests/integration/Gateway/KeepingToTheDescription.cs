@@ -29,4 +29,32 @@ public class KeepingToTheDescription(RunningGateway gateway)
         Assert.Single(gateway.Description.Drift(
             new("DELETE", "/v1/keys/key-aaaaaaaa", null, null), new(204, [], new Dictionary<string, string> { ["Link"] = "x" })));
     }
+
+    [Theory]
+    [InlineData("centre=kbt&amp;")]
+    [InlineData("&amp;centre=kbt")]
+    [InlineData("limit=5&amp;centre=kbt")]
+    [InlineData("centre=kbt&amp;utm_source=nyhetsbrev")]
+    [InlineData("%63entre=kbt")]
+    public async Task an_escaped_query_matches_the_described_parameters(string query)
+    {
+        var address = $"/v1/updates?{query}";
+
+        var reply = await gateway.Public.Get(address);
+
+        reply.IsStatus(200);
+        Assert.Empty(gateway.Description.Drift(new("GET", address, null, null), reply));
+    }
+
+    [Theory]
+    [InlineData("center=kbt")]
+    [InlineData("limit=5&amp;center=kbt")]
+    public async Task an_accepted_parameter_without_a_description_is_reported(string query)
+    {
+        var accepted = await gateway.Public.Get("/v1/updates");
+
+        var drift = gateway.Description.Drift(new("GET", $"/v1/updates?{query}", null, null), accepted);
+
+        Assert.EndsWith("the parameter center is not described", Assert.Single(drift), StringComparison.Ordinal);
+    }
 }

@@ -129,8 +129,7 @@ internal sealed class Description
             return []; // whatever a probe sends along, it wants to know how the process is
         }
 
-        var query = sent.Address.Split('?') is [_, var text] ? text.Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Select(it => it.Split('=')[0]).Where(it => !TrackingParameters.Is(it)) : [];
+        var query = ParameterNames(sent.Address);
         var known = operation.Operation.TryGetProperty("parameters", out var parameters)
             ? parameters.EnumerateArray().Where(it => it.GetProperty("in").GetString() == "query").Select(it => it.GetProperty("name").GetString()!)
             : [];
@@ -146,6 +145,20 @@ internal sealed class Description
         return described.GetProperty("content").TryGetProperty(sent.ContentType!.Split(';')[0], out var media)
             ? errors.Concat(schema.Errors(JsonSerializer.Deserialize<JsonElement>(body), media.GetProperty("schema")).Select(error => $"sent {error}"))
             : errors.Append($"the type {sent.ContentType} is not described");
+    }
+
+    /// <summary>The decoded names in a query, after the gateway has cleaned it as a shared link.</summary>
+    private static IEnumerable<string> ParameterNames(string address)
+    {
+        var start = address.IndexOf('?', StringComparison.Ordinal);
+        if (start < 0)
+        {
+            return [];
+        }
+
+        var query = TrackingParameters.Without(address[start..]);
+        var pairs = query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries);
+        return pairs.Select(it => Uri.UnescapeDataString(it.Split('=')[0]));
     }
 
     private DescribedOperation? Find(Sent sent)
