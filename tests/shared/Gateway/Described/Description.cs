@@ -147,7 +147,7 @@ internal sealed class Description
             : errors.Append($"the type {sent.ContentType} is not described");
     }
 
-    /// <summary>The decoded names in a query, after the gateway has cleaned it as a shared link.</summary>
+    /// <summary>The decoded names in a query, cleaned as the gateway cleans the query of a GET or HEAD.</summary>
     private static IEnumerable<string> ParameterNames(string address)
     {
         var start = address.IndexOf('?', StringComparison.Ordinal);
