@@ -21,6 +21,17 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task names_a_quorum_that_may_be_missed_as_an_agreement()
+    {
+        var (lead, other, _) = await Begun();
+        using var disposed = lead;
+        using var alsoDisposed = other;
+
+        Assert.Contains("Dere har avtalt minst 2 signaturer.", other.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("Minst 2 må signere", other.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task keeps_a_suggestion_that_comes_when_the_others_sign()
     {
         var (lead, other, path) = await Begun();

@@ -38,9 +38,9 @@ internal static class PartyWords
             "The notes name only those who have signed."];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
         public string SignaturesNeeded(int count) => words[
-            $"Minst {count} må signere. Tallet er det samme om noen kommer til eller trekker seg.",
-            $"Minst {count} må signere. Talet er det same om nokon kjem til eller trekkjer seg.",
-            $"At least {count} must sign. The number stays the same when someone joins or leaves."];
+            $"Dere har avtalt minst {count} signaturer. Tallet er det samme om noen kommer til eller trekker seg.",
+            $"De har avtalt minst {count} signaturar. Talet er det same om nokon kjem til eller trekkjer seg.",
+            $"You have agreed on at least {count} signatures. The number stays the same when someone joins or leaves."];
         public string QuorumIsOutOfReach => words[
             "Noen har trukket seg, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
             "Nokon har trekt seg, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
