@@ -70,7 +70,7 @@ internal sealed class HeldStore : IEventStore
     public static Task<T> Turn<T>(Func<Task<T>> begin)
     {
         var mine = SynchronizationContext.Current;
-        SynchronizationContext.SetSynchronizationContext(null);
+        SynchronizationContext.SetSynchronizationContext(new SameThread());
         try
         {
             return begin();
@@ -99,6 +99,24 @@ internal sealed class HeldStore : IEventStore
     {
         Database.Told(stream, version);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Runs every continuation at once. Without a context, .NET queues all but the first of a task's continuations to the thread pool.</summary>
+    private sealed class SameThread : SynchronizationContext
+    {
+        public override void Post(SendOrPostCallback d, object? state)
+        {
+            var previous = Current;
+            SetSynchronizationContext(this);
+            try
+            {
+                d(state);
+            }
+            finally
+            {
+                SetSynchronizationContext(previous);
+            }
+        }
     }
 }
 

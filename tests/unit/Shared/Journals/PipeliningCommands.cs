@@ -13,6 +13,22 @@ public class PipeliningCommands
     public PipeliningCommands() => _grain = new(_store);
 
     [Fact]
+    public void continues_on_the_thread_that_lets_the_append_through()
+    {
+        var taking = _grain.Take("a");
+        var thread = 0;
+        _ = taking.ContinueWith(
+            _ => thread = Environment.CurrentManagedThreadId,
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default);
+
+        _store.Let();
+
+        Assert.Equal(Environment.CurrentManagedThreadId, thread);
+    }
+
+    [Fact]
     public async Task hands_both_to_the_store_at_once()
     {
         var (first, second) = (_grain.Take("a"), _grain.Take("b"));
