@@ -12,7 +12,7 @@ const oldest = '15.4';
 
 /** What that browser may ignore, and what happens there. */
 const dispensable = {
-  'css.at-rules.container': 'very large text keeps the map beside it',
+  'css.at-rules.container': 'a media query does the same for zoom',
   'css.at-rules.media.forced-colors': 'only Windows forces colours',
   'css.at-rules.page': 'the printer chooses the margins',
   'css.properties.container-type': 'as for @container',
