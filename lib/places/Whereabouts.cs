@@ -14,7 +14,7 @@ internal sealed record SoughtPlace(Place Place, string Name, ImmutableArray<stri
     /// <summary>The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.</summary>
     /// <param name="doors">All doors, with their distances from the place.</param>
     public DoorsFromPlace With(ImmutableArray<Door> doors) =>
-        new(Name, doors, Others, IsGuess, IsFar: doors.Where(it => it.State != DoorState.NoVisits).Min(it => it.Distance) > Whereabouts.Reach, IsArea);
+        new(Name, doors, Others, IsGuess, IsFar: doors.Where(it => it.TakesVisitors).Min(it => it.Distance) > Whereabouts.Reach, IsArea);
 }
 
 /// <summary>Says where a centre, an offering or a visitor is. Pure.</summary>

@@ -109,7 +109,8 @@ internal sealed record DemoFile
         Hours? Hours = null, bool Example = false);
 
     /// <summary>The opening hours of an example. Real centres write their own: an invented one would send people to a closed door.</summary>
-    internal sealed record Hours(Visits Visits, IReadOnlyList<Time> Times, string? FirstVisit = null, bool OnHolidays = false);
+    internal sealed record Hours(
+        Visits Visits, IReadOnlyList<Time> Times, string? FirstVisit = null, bool OnHolidays = false, StepFreeEntrance? StepFree = null);
 
     internal sealed record Time(IReadOnlyList<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends);
 

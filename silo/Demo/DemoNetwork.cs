@@ -85,7 +85,7 @@ internal sealed class DemoNetwork(
                 Times: [.. hours.Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
                 Exceptions: centre.Example ? DemoDates.SeasonsAsUsual(today) : [],
                 OnHolidays: hours.OnHolidays);
-            CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today);
+            CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today) { StepFree = hours.StepFree };
             DemoSteps.Check(await grains.Hours(new(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation));
         }
     }

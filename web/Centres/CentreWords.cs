@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.OpenDoors;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Centres;
@@ -61,15 +62,39 @@ internal static class CentreWords
         public string OwnSite => words["Nettsted", "Nettstad", "Website"];
         public string Departments => words["Avdelinger", "Avdelingar", "Branches"];
         public string StandsFor => words["Verdiene våre", "Verdiane våre", "Our values"];
+        public string JustComeNow => words[
+            "Bare kom. Du trenger ingen avtale.", "Berre kom. Du treng ingen avtale.", "Just come. You do not need an appointment."];
+        public string NoCallInOpeningHours => words[
+            "I åpningstiden trenger du ikke å ringe først.",
+            "I opningstida treng du ikkje å ringje først.",
+            "During opening hours, you do not need to ring first."];
+        public string AtOtherTimes => words["Til andre tider", "Til andre tider", "At other times"];
+        public string FreeWithoutReferral => words[
+            "Det er gratis, og du trenger ingen henvisning.",
+            "Det er gratis, og du treng inga tilvising.",
+            "It is free, and you do not need a referral."];
+        public string Entrance => words["Inngang", "Inngang", "Entrance"];
+
+        public string Of(StepFreeEntrance answer) => answer switch
+        {
+            StepFreeEntrance.Yes => words["Trinnfri", "Trinnfri", "Step-free"],
+            StepFreeEntrance.No => words["Har trinn", "Har trinn", "Has steps"],
+            _ => words["Ikke oppgitt om den er trinnfri", "Ikkje oppgitt om han er trinnfri", "Not stated whether it is step-free"],
+        };
+
+        /// <summary>A sentence about the entrance; null if the centre has not said.</summary>
+        public string? AboutEntrance(StepFreeEntrance answer) => answer switch
+        {
+            StepFreeEntrance.Yes => words["Inngangen er trinnfri.", "Inngangen er trinnfri.", "The entrance is step-free."],
+            StepFreeEntrance.No => words["Inngangen har trinn.", "Inngangen har trinn.", "The entrance has steps."],
+            _ => null,
+        };
 
         /// <summary>What holds at every centre, for one that has not written anything about the first visit.</summary>
         /// <param name="canRing">True if the page has its telephone number.</param>
         public ImmutableArray<string> AnyFirstVisit(bool canRing) =>
         [
-            words[
-                "Det er gratis, og du trenger ingen henvisning.",
-                "Det er gratis, og du treng inga tilvising.",
-                "It is free, and you do not need a referral."],
+            words.FreeWithoutReferral,
             .. canRing ? [words[
                 "Du kan ringe først og spørre hvordan det er der.",
                 "Du kan ringje først og spørje korleis det er der.",

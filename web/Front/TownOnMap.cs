@@ -8,7 +8,7 @@ namespace NetworkBackend.Web.Front;
 /// <param name="Name">Its name.</param>
 /// <param name="X">Where it is on the drawing <c>norway.svg</c>, from the left.</param>
 /// <param name="Y">The same from the top.</param>
-/// <param name="IsOpen">True if a centre there is open now.</param>
+/// <param name="IsOpen">True if people can walk into a centre there now.</param>
 /// <param name="HasName">True if there is room for its name.</param>
 internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool HasName)
 {
@@ -50,7 +50,7 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     {
         List<TownOnMap> towns = [];
         foreach (var town in doors.Where(it => it.Town is not null && known.ContainsKey(it.Town)).GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
-            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.State == DoorState.Open)))
+            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
             .OrderByDescending(it => it.IsOpen).ThenByDescending(it => cities.Contains(it.Name)))
         {
             var hasRoom = !towns.Any(it => it.HasName && Math.Abs(it.Y - town.At.Y) < LineHeight);

@@ -16,7 +16,7 @@ internal static class DoorWords
 
         /// <summary>Promises open doors only if all of them are.</summary>
         public string HeadingOf(IEnumerable<Door> doors) =>
-            doors.Any() && doors.All(it => it.State == DoorState.Open) ? words.OpenToday : words.WhereToGo;
+            doors.Any() && doors.All(it => it.CanWalkIn) ? words.OpenToday : words.WhereToGo;
 
         public string WhereAreYou => words[
             "Hvor er du? Skriv sted eller postnummer",
@@ -46,26 +46,37 @@ internal static class DoorWords
         public string AnswersAllDay => words["svarer hele døgnet.", "svarer heile døgnet.", "answers day and night."];
         public string DropInToday => words[
             "Vil du innom i dag?", "Vil du innom i dag?", "Would you like to drop in today?"];
+        public string ClosedNow => words["Stengt nå", "Stengt no", "Closed now"];
 
-        /// <summary>Says what holds about a door now, e.g. "Åpent nå, til 15.30".</summary>
+        /// <summary>Says what the opening hours give for a door now, e.g. "Åpent nå, til 15.30".</summary>
         public string StateOf(Door door, DateTimeOffset now) => door switch
         {
             { State: DoorState.Open, Opening: { } opening } => OpenUntil(opening.Closes, words, now),
             { State: DoorState.Open } => words["Åpent nå", "Ope no", "Open now"],
-            { State: DoorState.OpensLater, Opening: { } opening } =>
-                $"{words["Åpner i dag kl.", "Opnar i dag kl.", "Opens today at"]}\u00a0{Clock(opening.Opens, words)}",
-            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } when IsMidnight(next.Opens) =>
-                $"{words["Stengt nå. Åpner", "Stengt no. Opnar", "Closed now. Opens"]} {NorwegianDates.Soon(NorwegianDates.Local(next.Opens), words, now)}"
-                + words[", fra midnatt", ", frå midnatt", ", from midnight"],
-            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } =>
-                $"{words["Stengt nå. Åpner", "Stengt no. Opnar", "Closed now. Opens"]} {NorwegianDates.Soon(NorwegianDates.Local(next.Opens), words, now)} "
-                + $"{words.AtClock}\u00a0{Clock(next.Opens, words)}",
-            { State: DoorState.HasClosed } => words["Stengt nå", "Stengt no", "Closed now"],
+            { State: DoorState.OpensLater, Opening: { } opening } => Opens(opening, words, now),
+            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } => $"{words.ClosedNow}. {Opens(next, words, now)}",
+            { State: DoorState.HasClosed } => words.ClosedNow,
             { State: DoorState.ClosedToday } => words.ClosedToday,
             { State: DoorState.NoVisits } => words.NoVisits,
-            { Telephone: null } => words.AskFirst,
-            _ => words.RingFirst,
+            { Staffed: { } staffed } => $"{words.ContactFirst(door)}. {WhenStaffed(staffed, words, now)}",
+            _ => words.ContactFirst(door),
         };
+
+        /// <summary>Asks people to ring only where there is a number.</summary>
+        public string ContactFirst(Door door) => door.Telephone is null ? words.AskFirst : words.RingFirst;
+
+        /// <summary>Says e.g. "nå, til 21". Everybody knows which day "til 2" means in the evening, but not "til 16".</summary>
+        public string NowUntil(DateTimeOffset ends, DateTimeOffset now)
+        {
+            var end = HoursFromStartOfToday(ends, now) switch
+            {
+                < 24 => Clock(ends, words),
+                24 => words["midnatt", "midnatt", "midnight"],
+                <= 30 => $"{Clock(ends, words)} {words["i natt", "i natt", "tonight"]}",
+                _ => $"{NorwegianDates.Soon(NorwegianDates.Local(ends), words, now)} {words.AtClock}\u00a0{Clock(ends, words)}",
+            };
+            return $"{words["nå, til", "no, til", "now, until"]} {end}";
+        }
 
         /// <summary>Says when a day is open, e.g. "8–15.30" or "Stengt, julaften".</summary>
         public string HoursOf(DoorDay day) => string.Join(", ", new[]
@@ -97,19 +108,33 @@ internal static class DoorWords
         }
     }
 
-    /// <summary>Says until when a door is open. Everybody knows which day "til 2" means in the evening, but not "til 16".</summary>
-    private static string OpenUntil(DateTimeOffset closes, SiteWords words, DateTimeOffset now)
+    private static string OpenUntil(DateTimeOffset closes, SiteWords words, DateTimeOffset now) =>
+        IsAfterTomorrow(closes, now) ? words.AroundTheClock : $"{words["Åpent", "Ope", "Open"]} {words.NowUntil(closes, now)}";
+
+    /// <summary>Avoids "åpent nå", which on this site means that people can walk in.</summary>
+    private static string WhenStaffed(Opening opening, SiteWords words, DateTimeOffset now)
     {
-        var (open, local) = (words["Åpent nå, til", "Ope no, til", "Open now, until"], NorwegianDates.Local(closes));
-        return (local - NorwegianDates.Local(now).Date).TotalHours switch
+        if (opening.Opens > now)
         {
-            < 24 => $"{open} {Clock(closes, words)}",
-            24 => $"{open} {words["midnatt", "midnatt", "midnight"]}",
-            <= 30 => $"{open} {Clock(closes, words)} {words["i natt", "i natt", "tonight"]}",
-            < 48 => $"{open} {NorwegianDates.Soon(local, words, now)} {words.AtClock}\u00a0{Clock(closes, words)}",
-            _ => words.AroundTheClock,
-        };
+            return Opens(opening, words, now);
+        }
+
+        var time = IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.NowUntil(opening.Closes, now);
+        return $"{words["Noen er der", "Nokon er der", "Someone is there"]} {time}";
     }
+
+    private static string Opens(Opening opening, SiteWords words, DateTimeOffset now)
+    {
+        var day = $"{words["Åpner", "Opnar", "Opens"]} {NorwegianDates.Soon(NorwegianDates.Local(opening.Opens), words, now)}";
+        return IsMidnight(opening.Opens)
+            ? day + words[", fra midnatt", ", frå midnatt", ", from midnight"]
+            : $"{day} {words.AtClock}\u00a0{Clock(opening.Opens, words)}";
+    }
+
+    private static bool IsAfterTomorrow(DateTimeOffset at, DateTimeOffset now) => HoursFromStartOfToday(at, now) >= 48;
+
+    private static double HoursFromStartOfToday(DateTimeOffset at, DateTimeOffset now) =>
+        (NorwegianDates.Local(at) - NorwegianDates.Local(now).Date).TotalHours;
 
     private static string FromTo(Opening opening, SiteWords words) => IsMidnight(opening.Opens) && IsMidnight(opening.Closes)
         ? words.AroundTheClock

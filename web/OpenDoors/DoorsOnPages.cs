@@ -48,13 +48,13 @@ internal static class DoorsOnPages
     {
         var all = Split(doors).ToVisit;
         var near = all[..Math.Min(most, all.Length)];
-        return near.Any(it => it.State == DoorState.Open) || all.FirstOrDefault(it => it.State == DoorState.Open) is not { } open ? near
+        return near.Any(it => it.CanWalkIn) || all.FirstOrDefault(it => it.CanWalkIn) is not { } open ? near
             : near.SetItem(most - 1, open);
     }
 
     /// <summary>The doors that people can go to, and those that they can only call.</summary>
     public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) Split(ImmutableArray<Door> doors) =>
-        (doors.RemoveAll(it => it.State == DoorState.NoVisits), doors.RemoveAll(it => it.State != DoorState.NoVisits));
+        (doors.RemoveAll(it => !it.TakesVisitors), doors.RemoveAll(it => it.TakesVisitors));
 
     /// <summary>"Krise i Hamar" names a place and asks for help too. Numbers are those of an address, also 113.</summary>
     private static bool IsSentence(string typed) => typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);

@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.OpenDoors;
 
 /// <summary>A centre's door now.</summary>
 /// <param name="Centre">The centre.</param>
-/// <param name="State">What to say about it.</param>
+/// <param name="State">What the opening hours say about it.</param>
 /// <param name="Opens">When it opens or opened today; null if it does not, or if nobody knows.</param>
 /// <param name="Closes">When it closes or closed today.</param>
 /// <param name="NextOpens">When it opens next after today; null if that is unknown, or more than two weeks away.</param>
@@ -26,13 +26,15 @@ namespace NetworkBackend.Api.OpenDoors;
 /// <param name="Telephone">The telephone number.</param>
 /// <param name="Kilometres">The distance from the place, as the crow flies; null without a place.</param>
 /// <param name="Instead">For a centre without a telephone number: the nearest one that has one and is open now; null if there is none.</param>
+/// <param name="CanWalkIn">True if people can walk in now: by the opening hours, or because a public walk-in item is on in the house.</param>
+/// <param name="StepFree">Whether the entrance is step-free.</param>
 internal sealed record DoorResponse(
     OrganisationId Centre, DoorState State, DateTimeOffset? Opens, DateTimeOffset? Closes, DateTimeOffset? NextOpens, DateTimeOffset ChangesAt, string? Town,
-    string? Address, string? Telephone, int? Kilometres, OtherTelephoneResponse? Instead)
+    string? Address, string? Telephone, int? Kilometres, OtherTelephoneResponse? Instead, bool CanWalkIn, StepFreeEntrance StepFree)
 {
     public static DoorResponse From(Door door) => new(
         door.Centre, door.State, door.Opening?.Opens, door.Opening?.Closes, door.Next?.Opens, door.ChangesAt, door.Town, door.Address,
-        door.Telephone, door.Distance, door.Instead is { } other ? new(other.Centre, other.Telephone) : null);
+        door.Telephone, door.Distance, door.Instead is { } other ? new(other.Centre, other.Telephone) : null, door.CanWalkIn, door.StepFree);
 }
 
 /// <summary>A centre that people can call.</summary>

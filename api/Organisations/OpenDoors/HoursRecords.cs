@@ -32,6 +32,9 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
     [StringLength(CentreHoursLimits.FirstVisit)]
     public string? FirstVisit { get; init; }
 
+    /// <summary>Whether the entrance is step-free. Offerings do not inherit this. Omit it to keep it.</summary>
+    public StepFreeEntrance? StepFree { get; init; }
+
     /// <summary>The day on which somebody last checked all this. Omit it to keep the current one: a change is no check.</summary>
     [Day]
     public string? Checked { get; init; }
@@ -43,7 +46,8 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
 
     public override IEnumerable<(string Field, string? Day)> Days() => base.Days().Append(("$.checked", Checked));
 
-    public CentreHours ToHours() => AddTextsTo(new(Week(), Visits, Blank(Address), Blank(Telephone), Blank(FirstVisit), DayAttribute.Read(Checked)));
+    public CentreHours ToHours() =>
+        AddTextsTo(new(Week(), Visits, Blank(Address), Blank(Telephone), Blank(FirstVisit), DayAttribute.Read(Checked)) { StepFree = StepFree });
 
     private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }
@@ -52,7 +56,7 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
 [TextsOf<CentreHours>]
 internal sealed partial record HoursResponse(
     ImmutableArray<WeeklyTimeRecord> Times, string? From, string? Until, OnHolidays Holidays, ImmutableArray<WeeklyExceptionRecord> Exceptions, Visits Visits,
-    string? Address, string? Telephone, string? FirstVisit, string? Checked) : ITagged
+    string? Address, string? Telephone, string? FirstVisit, string? Checked, StepFreeEntrance StepFree) : ITagged
 {
     /// <summary>The id of the centre.</summary>
     public OrganisationId Id { get; private init; }
@@ -75,7 +79,8 @@ internal sealed partial record HoursResponse(
             Address: hours.Address,
             Telephone: hours.Telephone,
             FirstVisit: hours.FirstVisit,
-            Checked: Day(hours.Checked))
+            Checked: Day(hours.Checked),
+            StepFree: hours.StepFree ?? StepFreeEntrance.NotStated)
         { Tag = EntityTag.Of(view.Version) }.WithTextsOf(hours);
     }
 

@@ -12,6 +12,10 @@ internal static class OpenDoorsApiRules
         """);
 
     public static ApiRule Doors => new([OpenDoorsOperations.ListDoors], """
+        `state` and `instead` follow the opening hours alone. `canWalkIn` is also true during a public walk-in offering or
+        activity in the house that names no audience, or includes `users`. An activity that lasts more than 24 hours without
+        a break does not count, because it does not say when the door is unlocked.
+
         If a centre is open past midnight, that counts as one opening period, so `closes` can be on a later day. For a
         centre that never closes, `closes` is two weeks ahead.
 

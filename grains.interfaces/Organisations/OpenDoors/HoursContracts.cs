@@ -21,7 +21,25 @@ public sealed partial record CentreHours(
     string? Address = null,
     string? Telephone = null,
     [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true)] string? FirstVisit = null,
-    DateOnly? Checked = null);
+    DateOnly? Checked = null)
+{
+    /// <summary>Whether the entrance is step-free. In a change, null keeps the answer. Stored hours have null for "not stated".</summary>
+    [Id(0)]
+    public StepFreeEntrance? StepFree { get; init; }
+}
+
+/// <summary>Whether people can enter a centre without steps. It says nothing about the rooms in which its groups meet.</summary>
+public enum StepFreeEntrance
+{
+    /// <summary>The centre has not said.</summary>
+    NotStated,
+
+    /// <summary>The entrance is step-free.</summary>
+    Yes,
+
+    /// <summary>The entrance has steps.</summary>
+    No,
+}
 
 /// <summary>A season in which centres often close.</summary>
 public enum Season

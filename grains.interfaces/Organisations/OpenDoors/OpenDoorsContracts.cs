@@ -81,6 +81,31 @@ public sealed partial record Door(
     /// <summary>For a door that is not open: what people can still just come to in its house today.</summary>
     [Id(0)]
     public WalkInItem? WalkIn { get; init; }
+
+    /// <summary>True if <see cref="WalkIn"/> is on now, and people with lived experience can come to it.</summary>
+    [Id(1)]
+    public bool IsOpenForItem { get; init; }
+
+    /// <summary>For a door where people should ring first: the current or next opening, if checked hours give one.</summary>
+    [Id(2)]
+    public Opening? Staffed { get; init; }
+
+    /// <summary>True if its town has other centres too.</summary>
+    [Id(3)]
+    public bool SharesTown { get; init; }
+
+    /// <summary>Whether the entrance is step-free.</summary>
+    [Id(4)]
+    public StepFreeEntrance StepFree { get; init; }
+
+    /// <summary>
+    /// True if people can walk in now, by the opening hours or because of an item in the house. Only <see cref="State"/>
+    /// says whether somebody answers the telephone.
+    /// </summary>
+    public bool CanWalkIn => State == DoorState.Open || IsOpenForItem;
+
+    /// <summary>False for a centre that people can only ring, unless an item has opened its house.</summary>
+    public bool TakesVisitors => State != DoorState.NoVisits || CanWalkIn;
 }
 
 /// <summary>All that a centre's page says about visits.</summary>
@@ -90,7 +115,12 @@ public sealed partial record Door(
 /// <param name="FirstVisit">What happens at the first visit, a step on each line; null if nobody wrote it.</param>
 /// <param name="Checked">When somebody last checked the hours; null for never.</param>
 [GenerateSerializer, Immutable, Alias("centre-doors")]
-public sealed partial record CentreDoors(Door Door, ImmutableArray<DoorDay> Days, ImmutableArray<DoorDay> Exceptions, string? FirstVisit, DateOnly? Checked);
+public sealed partial record CentreDoors(Door Door, ImmutableArray<DoorDay> Days, ImmutableArray<DoorDay> Exceptions, string? FirstVisit, DateOnly? Checked)
+{
+    /// <summary>The nearest centre that is open now and has a telephone number. Without one, show 116 123.</summary>
+    [Id(0)]
+    public OtherTelephone? Answering { get; init; }
+}
 
 /// <summary>A town or municipality that somebody names, and the centres' doors from there.</summary>
 /// <param name="Name">The place as the public register writes it; with its county if there are others of that name, e.g. <c>Våler, Østfold</c>.</param>

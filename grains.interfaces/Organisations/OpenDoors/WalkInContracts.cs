@@ -10,7 +10,7 @@ namespace NetworkBackend.OpenDoors;
 /// <param name="Starts">The start.</param>
 /// <param name="Ends">The end.</param>
 /// <param name="Titles">Its title in each language, without a body.</param>
-/// <param name="ForWhom">Whom it is for; empty for everybody.</param>
+/// <param name="ForWhom">Whom it is for; empty if it names no audience.</param>
 /// <param name="Owner">Its owner, who may have borrowed the house.</param>
 /// <param name="Offering">The offering of which it is a date.</param>
 /// <param name="Activity">The activity of which it is a day.</param>

@@ -9,8 +9,8 @@ namespace NetworkBackend.Agendas;
 /// <summary>What people can just come to in the centres' houses today, whatever the opening hours say. Pure.</summary>
 internal static class WalkIns
 {
-    /// <summary>For each house the earliest that is on and not over. What lasts for days comes last.</summary>
-    public static Dictionary<OrganisationId, WalkInItem> At(AgendaSources sources, DateTimeOffset now)
+    /// <summary>For each house, the items that are on and not over.</summary>
+    public static ILookup<OrganisationId, WalkInItem> At(AgendaSources sources, DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
         var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
@@ -18,9 +18,8 @@ internal static class WalkIns
             from date in Agenda.Of(inHouses, sources.Activities, sources.StandIns, new(today, today), now)
             where date is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
             where date.Ends > now && HouseOf(date) is not null
-            orderby (date.Ends - date.Starts).Days > 0
             select date;
-        return found.DistinctBy(HouseOf).ToDictionary(it => HouseOf(it)!.Value, ItemOf);
+        return found.ToLookup(it => HouseOf(it)!.Value, ItemOf);
     }
 
     private static OrganisationId? HouseOf(Occurrence date) =>

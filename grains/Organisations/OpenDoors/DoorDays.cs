@@ -23,35 +23,45 @@ internal static class DoorDays
     {
         var today = Oslo.DayOf(now);
         var midnight = Oslo.Local(Oslo.EndOf(today));
-        if (hours is null or { Visits: Visits.NoVisits or Visits.RingFirst })
+        if (hours is null or { Visits: Visits.RingFirst })
         {
-            return (hours?.Visits == Visits.NoVisits ? DoorState.NoVisits : DoorState.RingFirst, null, null, midnight);
+            return (DoorState.RingFirst, Opening: null, Next: null, midnight);
         }
 
-        var (opening, next) = (default(Opening), default(Opening));
-        foreach (var one in Openings(hours, today))
+        if (hours.Visits == Visits.NoVisits)
         {
-            if (one.Opens >= midnight)
-            {
-                next = one;
-                break;
-            }
-
-            opening = opening is null || opening.Closes <= now ? one : opening;
+            return (DoorState.NoVisits, Opening: null, Next: null, midnight);
         }
 
-        if (opening is not null && opening.Opens <= now && now < opening.Closes)
+        var (opening, next) = TodaysAndNext(hours, now);
+        if (opening?.Opens <= now && now < opening.Closes)
         {
-            return (DoorState.Open, opening, next, opening.Closes < midnight ? opening.Closes : midnight);
+            return (DoorState.Open, opening, next, Earlier(opening.Closes, midnight));
         }
 
-        return On(hours, today).IsUncertain ? (DoorState.RingFirst, null, next, midnight)
-            : UncertainUntil(hours.Week, today.AddDays(-1)) is { } until && now < until
-                ? (DoorState.RingFirst, null, next, now < opening?.Opens && opening.Opens < until ? opening.Opens : until)
-            : opening is null ? (DoorState.ClosedToday, null, next, midnight)
-            : now >= opening.Closes ? (DoorState.HasClosed, opening, next, midnight)
-            : (DoorState.OpensLater, opening, next, opening.Opens);
+        if (On(hours, today).IsUncertain)
+        {
+            return (DoorState.RingFirst, Opening: null, next, midnight);
+        }
+
+        var opensLater = now < opening?.Opens;
+        if (UncertainUntil(hours.Week, today.AddDays(-1)) is { } nightEnds && now < nightEnds)
+        {
+            var doubtEnds = opensLater ? Earlier(opening!.Opens, nightEnds) : nightEnds;
+            return (DoorState.RingFirst, Opening: null, next, doubtEnds);
+        }
+
+        if (opening is null)
+        {
+            return (DoorState.ClosedToday, Opening: null, next, midnight);
+        }
+
+        return opensLater ? (DoorState.OpensLater, opening, next, opening.Opens) : (DoorState.HasClosed, opening, next, midnight);
     }
+
+    /// <summary>The current or next opening by checked hours, also of a centre that wants a call first; null if two weeks have none.</summary>
+    public static Opening? CurrentOrNext(CentreHours? hours, DateTimeOffset now) =>
+        hours is null ? null : Openings(hours, Oslo.DayOf(now)).FirstOrDefault(it => it.Closes > now);
 
     /// <summary>The openings of a day, if people can walk in.</summary>
     public static ImmutableArray<Opening> WalkInHours(CentreHours? hours, DateOnly date) =>
@@ -88,6 +98,30 @@ internal static class DoorDays
     /// <summary>True for 24 and 31 December and Easter Saturday if the centre is open on that weekday, and has not said whether it is then.</summary>
     public static bool IsLeftOpen(WeeklyTimes week, DateOnly date) =>
         PublicHolidays.EveOn(date) is not null && week.On(date) is { Exception: null, Times.IsEmpty: false };
+
+    /// <summary>Today's first opening that is not over, or else its last one; and the first opening after today.</summary>
+    private static (Opening? Todays, Opening? Next) TodaysAndNext(CentreHours hours, DateTimeOffset now)
+    {
+        var today = Oslo.DayOf(now);
+        var midnight = Oslo.EndOf(today);
+        Opening? todays = null;
+        foreach (var opening in Openings(hours, today))
+        {
+            if (opening.Opens >= midnight)
+            {
+                return (todays, opening);
+            }
+
+            if (todays is null || todays.Closes <= now)
+            {
+                todays = opening;
+            }
+        }
+
+        return (todays, Next: null);
+    }
+
+    private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
 
     /// <summary>
     /// The openings of two weeks from the start of a day, with one that lasts from the day before. A door that stays open from one day into the next has

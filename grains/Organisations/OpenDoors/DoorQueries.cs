@@ -21,15 +21,18 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
     public async Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
         var sources = await copy.Current(cancellation);
-        if (sources.StreetAt(now).Of([centre]).FirstOrDefault() is not { } door)
+        var street = sources.StreetAt(now);
+        if (street.Of([centre]).FirstOrDefault() is not { } door)
         {
             return null;
         }
 
         var today = Oslo.DayOf(now);
-        return sources.Houses[centre].Hours is { } hours
+        var house = sources.Houses[centre];
+        CentreDoors doors = house.Hours is { } hours
             ? new(door, DoorDays.Week(hours, today), DoorDays.Exceptions(hours, today), hours.FirstVisit, hours.Checked)
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
+        return doors with { Answering = street.AnsweringNear(house) };
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>

@@ -30,8 +30,9 @@ internal static class Forecasts
         Door Shared(Door door) => last.GetValueOrDefault(door.Centre) is { } known && known == door ? known : last[door.Centre] = door;
     }
 
+    /// <summary>Without a check, the hours name no next opening either.</summary>
     private static House InDoubt(House house) =>
-        house.Hours is { Visits: Visits.WalkIn } hours ? house with { Hours = hours with { Visits = Visits.RingFirst } } : house;
+        house.Hours is { Visits: not Visits.NoVisits } hours ? house with { Hours = hours with { Visits = Visits.RingFirst, Checked = null } } : house;
 
     private static CentreForecast Of(House house, DateOnly today)
     {

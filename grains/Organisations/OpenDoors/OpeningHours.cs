@@ -47,12 +47,31 @@ internal sealed record OpeningHours
     public Decision<HoursEvent> Put(Caller by, OrganisationId centre, CentreHours hours, DateOnly today, ContactChanged? contact = null)
     {
         var kept = contact is null ? Hours : Hours?.Following(contact);
-        var complete = hours with { Checked = hours.Checked ?? Hours?.Checked, Telephone = kept?.Telephone, Address = kept?.Address };
-        return !by.MayEditFor(centre) ? HoursRefusals.NotAnEditor
-            : complete.Week.Error() is { } wrong ? wrong
-            : complete.Checked > today ? HoursRefusals.CheckedLater
-            : complete == Hours && !(contact?.CentreVersion > CentreVersion) ? Decision.AlreadySo
-            : new HoursWritten(complete, contact?.CentreVersion);
+        var stepFree = hours.StepFree ?? Hours?.StepFree;
+        var complete = hours with
+        {
+            Checked = hours.Checked ?? Hours?.Checked,
+            Telephone = kept?.Telephone,
+            Address = kept?.Address,
+            StepFree = stepFree == StepFreeEntrance.NotStated ? null : stepFree,
+        };
+        if (!by.MayEditFor(centre))
+        {
+            return HoursRefusals.NotAnEditor;
+        }
+
+        if (complete.Week.Error() is { } wrong)
+        {
+            return wrong;
+        }
+
+        if (complete.Checked > today)
+        {
+            return HoursRefusals.CheckedLater;
+        }
+
+        var hasNewContact = contact?.CentreVersion > CentreVersion;
+        return complete == Hours && !hasNewContact ? Decision.AlreadySo : new HoursWritten(complete, contact?.CentreVersion);
     }
 
     /// <summary>Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.</summary>

@@ -21,6 +21,8 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
     public Place? Place { get; } = Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
+    public string? Town => Profile.Place ?? Place?.Name;
+
     /// <summary>When its profile or its hours last changed.</summary>
     public DateTimeOffset Changed { get; init; }
 
@@ -40,35 +42,38 @@ internal sealed class Street
 
     private readonly ImmutableArray<(Door Door, Place? Place)> byState;
     private readonly FrozenDictionary<OrganisationId, int> positions;
+    private readonly House[] answering;
     private readonly DateTimeOffset computed;
 
     /// <param name="houses">The centres. Those that are equally near stay in this order.</param>
     /// <param name="now">The moment.</param>
     /// <param name="walkIns">What people can just come to in each house for the rest of the day.</param>
-    public Street(
-        IEnumerable<House> houses, DateTimeOffset now, IReadOnlyDictionary<OrganisationId, WalkInItem>? walkIns = null)
+    public Street(IEnumerable<House> houses, DateTimeOffset now, ILookup<OrganisationId, WalkInItem>? walkIns = null)
     {
-        (House House, Door Door)[] doors =
-            [.. houses.Select(it => (it, DoorOf(it, now, walkIns?.GetValueOrDefault(it.Id))))];
-
-        // Examples have the number 00 00 00 00, which nobody answers.
-        House[] answering =
-            [.. doors.Where(it => it.Door.State == DoorState.Open && it.Door.Telephone.AsSpan().ContainsAnyInRange('1', '9')).Select(it => it.House)];
-        (House House, Door Door)[] all =
-            [.. doors.Select(it => it.Door.Telephone is null ? (it.House, it.Door with { Instead = Nearest(it.House, answering) }) : it)];
-        byState = [.. all.OrderBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place))];
+        (House House, Door Door)[] doors = [.. houses.Select(it => (it, HouseDoor.At(it, walkIns?[it.Id] ?? [], now)))];
+        answering = [.. doors.Where(it => AnswersTelephone(it.Door)).Select(it => it.House)];
+        var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
+        (House House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
+        byState = [.. all.OrderByDescending(it => it.Door.CanWalkIn).ThenBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place))];
         Doors =
         [
-            .. all.OrderBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
+            .. all.OrderByDescending(it => it.Door.CanWalkIn)
+                .ThenBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
                 .ThenBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null })
                 .ThenBy(it => order.IndexOf(it.Door.State))
                 .ThenBy(it => it.House.Profile.Name, byName).Select(it => it.Door),
         ];
         positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
         (computed, ChangesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
+
+        Door WithNeighbours(House house, Door door) => door with
+        {
+            Instead = door.Telephone is null ? AnsweringNear(house) : null,
+            SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
+        };
     }
 
-    /// <summary>First the doors to go to today, and last those that say "ring first" and have no number.</summary>
+    /// <summary>First the doors to go to now, then later today, and last those that say "ring first" and have no number.</summary>
     public ImmutableArray<Door> Doors { get; }
 
     /// <summary>When the first door changes; midnight at the latest.</summary>
@@ -83,26 +88,17 @@ internal sealed class Street
     /// <summary>The doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
     public IEnumerable<Door> ToVisit(IEnumerable<OrganisationId> preferred)
     {
-        var isAnyOpen = Doors is [{ State: DoorState.Open }, ..];
-        return Of(preferred).Concat(Doors).Where(it => isAnyOpen ? it.State == DoorState.Open : it.State != DoorState.NoVisits).DistinctBy(it => it.Centre);
+        var isAnyOpen = Doors is [{ CanWalkIn: true }, ..];
+        return Of(preferred).Concat(Doors).Where(it => isAnyOpen ? it.CanWalkIn : it.TakesVisitors).DistinctBy(it => it.Centre);
     }
 
     /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
     public ImmutableArray<Door> From(Place here) => NearestDoors.From(here, byState);
 
-    private static Door DoorOf(House house, DateTimeOffset now, WalkInItem? walkIn)
-    {
-        var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
-        var town = house.Profile.Place ?? house.Place?.Name;
-        Door door = new(house.Id, state, opening, next, changesAt, town, house.Address, house.Telephone, Distance: null);
-        if (state == DoorState.Open || walkIn is null)
-        {
-            return door;
-        }
-
-        return door with { WalkIn = walkIn, ChangesAt = walkIn.Ends < changesAt ? walkIn.Ends : changesAt };
-    }
-
-    private static OtherTelephone? Nearest(House house, House[] answering) =>
+    /// <summary>The nearest centre that is open by its hours and has a telephone number; null if there is none.</summary>
+    public OtherTelephone? AnsweringNear(House house) =>
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
+
+    /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>
+    private static bool AnswersTelephone(Door door) => door.State == DoorState.Open && door.Telephone.AsSpan().ContainsAnyInRange('1', '9');
 }

@@ -18,7 +18,7 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, "/v1/centres/havang/hours/check");
         var moved = new { kind = "local", name = "Flyttet", contact = new { address = "Storgata 2, 2609 Lillehammer" } };
         await Send(HttpMethod.Put, "/v1/centres/flyttet", moved with { contact = new { address = "Storgata 1, 2609 Lillehammer" } }, "If-None-Match");
-        await Send(HttpMethod.Put, "/v1/centres/flyttet/hours", new { visits = "ring-first" }, "If-None-Match");
+        await Send(HttpMethod.Put, "/v1/centres/flyttet/hours", new { visits = "ring-first", stepFree = "yes" }, "If-None-Match");
         await Send(HttpMethod.Put, "/v1/centres/flyttet", moved, "If-Match");
         var talk = new[] { new { kind = "telephone", target = "116 123", title = "Noen å snakke med" } };
         await Send(HttpMethod.Put, "/v1/help-words", new { entries = new[] { new { words = new[] { "rus" }, leadsTo = talk } } }, "If-None-Match");

@@ -37,13 +37,13 @@ public class ListingManyDoors
             new("huset"), DoorState.ClosedToday, Opening: null, Next: null, now, "Hamar", Address: null,
             Telephone: null, Distance: 1);
         var near = Whereabouts.Sought("Hamar")!.With(
-            [closed with { WalkIn = cafe }, closed, closed, closed with { State = DoorState.Open, Distance = 90 }]);
+            [closed with { WalkIn = cafe, IsOpenForItem = hours < 0 }, closed, closed, closed with { State = DoorState.Open, Distance = 90 }]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
         var page = await renderer.Render<CentresPage>(
             new(SiteWords.Bokmal, "", "/sentre", now), new ShownCentres("Hamar", near, near.Doors));
 
-        Assert.Contains("&lt;b&gt;Kaffe</a>, i dag kl.", page.Content, StringComparison.Ordinal);
+        Assert.Contains("&lt;b&gt;Kaffe</a>", page.Content, StringComparison.Ordinal);
         Assert.Equal(isSuggested, page.Content!.Contains("Nærmeste som er åpent", StringComparison.Ordinal));
     }
 }

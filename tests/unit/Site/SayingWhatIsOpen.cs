@@ -51,6 +51,22 @@ public class SayingWhatIsOpen
         Assert.Equal("Spør senteret før du kommer", Say(door with { Telephone = null }));
     }
 
+    [Theory]
+    [InlineData("2026-12-21T08:00", Visits.RingFirst, ". Åpner i dag kl. 9", "2026-12-21T09:00")]
+    [InlineData("2026-12-21T09:00", Visits.RingFirst, ". Noen er der nå, til 15", "2026-12-21T15:00")]
+    [InlineData("2026-12-21T18:00", Visits.RingFirst, ". Åpner i morgen kl. 9", "2026-12-22T00:00")]
+    [InlineData("2026-12-24T12:00", Visits.WalkIn, ". Åpner mandag kl. 9", "2026-12-25T00:00")]
+    [InlineData("2027-03-01T12:00", Visits.RingFirst, "", "2027-03-02T00:00")]
+    public void ring_first_comes_with_the_opening_that_checked_hours_give(string now, Visits visits, string opening, string changesAt)
+    {
+        var house = DoorPages.HouseIn("Hamar", "huset");
+
+        var found = HouseDoor.At(house with { Hours = house.Hours! with { Visits = visits } }, [], At(now));
+
+        Assert.Equal($"Ring før du kommer{opening}", SiteWords.Bokmal.StateOf(found, At(now)).Replace('\u00a0', ' '));
+        Assert.Equal((DoorState.RingFirst, false, At(changesAt)), (found.State, found.CanWalkIn, found.ChangesAt));
+    }
+
     [Fact]
     public void joins_neighbouring_days_that_are_alike()
     {

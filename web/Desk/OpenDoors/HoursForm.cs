@@ -30,6 +30,7 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday, DayOfWeek.Saturday, DayOfWeek.Sunday];
 
     private const int Workdays = 5;
+    private const string StepFree = "trinnfri";
 
     /// <summary>The first time of a weekday that returns every week; null if it has none.</summary>
     internal WeeklyTime? TimeOn(DayOfWeek day) => Hours.Week.Times.FirstOrDefault(it => IsPlain(it) && it.Days.Contains(day));
@@ -108,6 +109,8 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             .Folded(words.AboutVisits)
             .Add(Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"),
                 (it, typed) => it with { Visits = typed.Choice("besok", it.Visits) })
+            .Add(Field.Radios(words.IsEntranceStepFree, StepFree, Field.All<StepFreeEntrance>(words.Of), $"{Hours.StepFree ?? StepFreeEntrance.NotStated}"),
+                WithStepFree)
             .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", it => it with { Placeholder = words.FirstVisitExample })
             .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone),
                 (it, typed) => it with { Telephone = typed.Line("telefon") })
@@ -164,6 +167,14 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private static TimeOnly? End(string typed) => typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
 
     internal static bool IsEmpty(DeskRequest it, string starts, string ends) => it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
+
+    /// <summary>The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a check.</summary>
+    private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
+    {
+        var stored = hours.StepFree ?? StepFreeEntrance.NotStated;
+        var chosen = typed.Choice(StepFree, stored);
+        return chosen == stored ? hours : hours with { StepFree = chosen };
+    }
 
     private static bool IsPlain(WeeklyTime time) => time is { Every: 1, OfMonth: null };
 

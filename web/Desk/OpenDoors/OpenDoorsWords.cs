@@ -47,6 +47,11 @@ internal static class OpenDoorsWords
             "Bare kom\nNoen tar imot deg\nBli så lenge du vil",
             "Berre kom\nNokon tek imot deg\nBli så lenge du vil",
             "Just come\nSomeone welcomes you\nStay as long as you like"];
+        public string FirstVisitHint => words[
+            "Mange lurer på dette før første besøk: Må jeg si navnet mitt? Er det aldersgrense? Kan jeg komme når jeg har drukket?",
+            "Mange lurer på dette før første besøk: Må eg seie namnet mitt? Er det aldersgrense? Kan eg kome når eg har drukke?",
+            "Before a first visit, many people wonder: Must I give my name? Is there an age limit? Can I come after drinking?"];
+        public string IsEntranceStepFree => words["Er inngangen trinnfri?", "Er inngangen trinnfri?", "Is the entrance step-free?"];
         public string OtherDays => words["Dager som er annerledes", "Dagar som er annleis", "Days that are different"];
         public string FirstDay => words["Første dag", "Første dag", "First day"];
         public string LastDay => words[
@@ -145,6 +150,13 @@ internal static class OpenDoorsWords
                 $"Tidene gjeld berre{days}. Elles står det «Ring før du kjem».",
                 $"The hours apply only{days}. Otherwise it says ‘Ring before you come’."];
         }
+
+        public string Of(StepFreeEntrance answer) => answer switch
+        {
+            StepFreeEntrance.Yes => words["Ja, trinnfri", "Ja, trinnfri", "Yes, step-free"],
+            StepFreeEntrance.No => words["Nei, den har trinn", "Nei, han har trinn", "No, it has steps"],
+            _ => words["Ikke oppgitt", "Ikkje oppgitt", "Not stated"],
+        };
 
         public string Of(Visits visits) => visits switch
         {

@@ -39,6 +39,7 @@ public class ForecastingDoors
         var doors = Copy(Houses(new(2026, 11, 3)), now).Doors(now + DoorForecast.TrustedFor);
         Assert.All(doors, it => Assert.Equal((it.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
             (it.State, it.Opening, it.Next, it.Instead)));
+        Assert.All(doors, it => Assert.Null(it.Staffed));
         Assert.Equal("62 50 97 55", doors.Single(it => it.Centre.Value == "day").Telephone);
     }
 
@@ -70,6 +71,7 @@ public class ForecastingDoors
             Centre("closing", "Gjøvik", "61 00 00 01", usual with { Week = new(usual.Week.Times, [new(today.AddDays(1), null, [], Reason: "Kurs")]) }),
             Centre("day", "Hamar", "62 50 97 55", usual),
             Centre("night", "Oslo", "22 00 00 01", usual with { Week = new([new([.. everyDay], new(20, 0), new(3, 0))], []) }),
+            Centre("ring", "Moss", "69 00 00 01", usual with { Visits = Visits.RingFirst }),
             Centre("silent", "Grue", null, null),
             Centre("telephone", "Ingensteds", "77 00 00 01", usual with { Visits = Visits.NoVisits }),
             Centre("unchecked", "Bergen", "55 00 00 01", usual with { Checked = today.AddDays(1 - DoorDays.DaysUntilUnchecked) }),

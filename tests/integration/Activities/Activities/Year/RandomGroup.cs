@@ -102,7 +102,10 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         var isOnToday = inviting.Any(it => it.Day == today);
         var top = (await outputs.Page($"/sentre/{centre}")).QuerySelector("main .night")!;
         var row = (await outputs.Page("/sentre")).QuerySelector($".doors a[href$='/{centre}']")!.Closest("li")!;
-        Assert.All([top, row], it => Assert.Equal(isOnToday, it.TextContent.Contains("Bare kom Vaffelkafé, i dag kl.")));
+        Assert.All([top, row], it => Assert.Equal(isOnToday, it.TextContent.Contains("Bare kom Vaffelkafé")));
+        var isOnNow = inviting.Any(it => it.Starts <= noon);
+        Assert.All([top, row], it => Assert.Equal(isOnNow, it.TextContent.Contains("Vaffelkafé nå, til")));
+        Assert.Equal(isOnNow, row.ClassList.Contains("open"));
 
         // Nobody has said whether the house is open on an eve.
         var week = (await outputs.Page($"/tilbud?senter={centre}")).QuerySelectorAll(".days > div");

@@ -1,0 +1,71 @@
+using NetworkBackend.Tests.Agendas;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.OpenDoors;
+
+[Collection("gateway")]
+public class StatingAStepFreeEntrance(RunningGateway gateway)
+{
+    private static readonly (string, string) anyVersion = ("If-Match", "*");
+
+    [Fact]
+    public async Task each_answer_at_the_desk_reaches_the_page_and_the_api()
+    {
+        var centre = await gateway.Centre();
+        using var person = await Visitor.For(gateway, centre);
+        await person.Open($"/desk/{centre}/apningstider");
+        Assert.Contains("Er det aldersgrense?", person.Text, StringComparison.Ordinal);
+        (string, string, string)[] answers =
+            [("Yes", "yes", "Inngangen er trinnfri."), ("No", "no", "Inngangen har trinn."), ("NotStated", "not-stated", "Ikke oppgitt om den er trinnfri")];
+
+        foreach (var (chosen, inApi, onPage) in answers)
+        {
+            await person.Press("Lagre", ("trinnfri", chosen));
+
+            var door = (await gateway.Public.Get($"/v1/doors?centre={centre}")).Json.GetProperty("items")[0];
+            Assert.Equal(inApi, door.GetProperty("stepFree").GetString());
+            Assert.Equal(inApi, (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Text("stepFree"));
+            Assert.Contains(onPage, await TextOf($"/sentre/{centre}"), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task a_program_that_omits_the_answer_keeps_it()
+    {
+        var path = $"/v1/centres/{await StepFreeCentre()}/hours";
+
+        Assert.Equal("yes", (await gateway.Operator.Put(path, new { visits = "ring-first" }, anyVersion)).Text("stepFree"));
+        Assert.Equal("yes", (await gateway.Operator.Patch(path, new { visits = "walk-in" }, anyVersion)).Text("stepFree"));
+        Assert.Equal("not-stated", (await gateway.Operator.Patch(path, new { stepFree = "not-stated" }, anyVersion)).Text("stepFree"));
+    }
+
+    [Fact]
+    public async Task an_offering_in_the_house_inherits_nothing()
+    {
+        var centre = await StepFreeCentre();
+
+        var offering = await gateway.Operator.Post("/v1/offerings", new
+        {
+            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, location = new { kind = "house", centre },
+            times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "21:00" } },
+            texts = new[] { new { language = "nb", title = "Loftet", body = "" } },
+        });
+
+        Assert.DoesNotMatch("(?i)trinnfri|uten trapper", await TextOf($"/tilbud/{offering.IsStatus(201).Text("id")}"));
+    }
+
+    [Fact]
+    public async Task a_centre_with_its_own_text_on_a_first_visit_is_still_called_free() =>
+        Assert.Matches("(?s)Heisen er til venstre.*Det er gratis", await TextOf($"/sentre/{await StepFreeCentre()}"));
+
+    private async Task<string> StepFreeCentre()
+    {
+        var centre = await gateway.Centre();
+        var hours = new { visits = "walk-in", stepFree = "yes", firstVisit = "Heisen er til venstre" };
+        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
+        return centre;
+    }
+
+    private async Task<string> TextOf(string address) => (await new AgendaOutputs(gateway).Page(address)).QuerySelector("main")!.TextContent;
+}
