@@ -43,7 +43,7 @@ internal static class ColleagueWords
             "Lenka kan brukast éin gong, og må brukast innan ei veke.",
             "The link works once, and must be used within a week."];
         public string QrCode => words["Koden til lenken", "Koden til lenka", "QR code of the link"];
-        public string SendAsText => words["Send som SMS", "Send som SMS", "Send by text"];
+        public string SendAsText => words["Send som SMS", "Send som SMS", "Send as SMS"];
         public string SendAsMail => words["Send på e-post", "Send på e-post", "Send by e-mail"];
         public string LinkLabel => words["Innloggingslenke", "Innloggingslenke", "Sign-in link"];
 

@@ -20,7 +20,7 @@ internal static class ResponseWords
             "Bare de som er med, ser kronikken før den står på trykk. Den nevner bare dem som signerer.",
             "Berre dei som er med, ser kronikken før han står på trykk. Han nemner berre dei som signerer.",
             "Only those who take part see the op-ed before it is printed. It names only those who sign."];
-        public string TheseTakePart => words["Disse er med", "Desse er med", "These take part"];
+        public string TheseTakePart => words["Disse er med", "Desse er med", "Participating organisations"];
         public string WhoAnswered => words["Hvem har svart", "Kven har svara", "Who has answered"];
         public string TheHearing => words["Høringen", "Høyringa", "The consultation"];
         public string WhatIsItAbout => words[

@@ -16,7 +16,7 @@ internal static class TextErasureWords
         public string MustSomethingGo => words[
             "Må noe i teksten bort?",
             "Må noko i teksten bort?",
-            "Must a part of the text go?"];
+            "Do you need to erase a part of the text?"];
         public string WhatToErase => words["Hva vil du slette?", "Kva vil du slette?", "What do you want to erase?"];
         public string ChooseWhatToErase => words[
             "Velg hva du vil slette.",
