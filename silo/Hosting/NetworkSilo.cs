@@ -5,6 +5,7 @@ using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
 using NetworkBackend.Hearings;
 using NetworkBackend.Keys;
+using NetworkBackend.Persons;
 using NetworkBackend.Shared.Outbound;
 using NetworkBackend.Silo.Demo;
 using NetworkBackend.Silo.Engine;
@@ -67,6 +68,9 @@ public sealed record SiloSettings
     /// <summary>The value of the option <c>--smtp</c>; null for no e-mail.</summary>
     public string? Smtp { get; init; }
 
+    /// <summary>True if staff cannot sign in by e-mail, even with a mail server.</summary>
+    public bool NoMailSignIn { get; init; }
+
     /// <summary>A description of the database without its password.</summary>
     /// <exception cref="SiloRefusedException"><see cref="Database"/> is not a connection string.</exception>
     public string DatabaseName => DatabaseNames.Of(this);
@@ -109,6 +113,7 @@ public static class NetworkSilo
             .AddSingleton<IRegistrationsKey>(it => it.GetRequiredService<KeySecrets>()).AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));
+        builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.NoMailSignIn));
         builder.Services.AddSingleton(MailServer.Of(settings.Offline ? null : settings.Smtp, settings.PublicAddress));
         builder.Services.AddSingleton<ClusterJoinDelay>().AddSingleton<FirstOperator>().AddSingleton<DemoNetwork>().AddSingleton<DemoPictures>()
             .AddSingleton<DemoFiles>().AddSingleton<SetUpLock>().AddSingleton<StartRetry>()

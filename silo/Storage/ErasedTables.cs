@@ -45,7 +45,7 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     [
         "activity_row", "attention", "centre_row", "command", "content", "evaluation_turn", "file", "grain_state", "identity", "key_label",
         "left_registrant", "member_row", "network_row",
-        "person", "picture", "recent_erasure", "registrant", "search_document", "unsaved_text", "watched",
+        "person", "picture", "recent_erasure", "registrant", "search_document", "sign_in_address", "unsaved_text", "watched",
     ];
 
     /// <summary>Called after something was erased.</summary>

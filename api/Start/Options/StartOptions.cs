@@ -220,6 +220,9 @@ internal sealed record StartOptions
     /// <summary>A file with that value, so that the password stays secret.</summary>
     public string? SmtpFile { get; init; }
 
+    /// <summary>Turns off signing in by e-mail, also for links that were already sent. Other e-mail is still sent.</summary>
+    public bool NoMailSignIn { get; init; }
+
     /// <summary>Ignored, so that older commands and environments start.</summary>
     [AllowedValues("orleans", "embedded", null)]
     public string? Engine { get; init; }
@@ -255,6 +258,7 @@ internal sealed record StartOptions
         SourcesContact = SourcesContact,
         PublicAddress = PublicAddress,
         Smtp = Smtp,
+        NoMailSignIn = NoMailSignIn,
         Hearings = [.. HearingAddresses.OfType<Uri>()],
         Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
         DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),

@@ -41,7 +41,12 @@ public sealed partial record StoredRegistration(ActivityView Activity, Registrat
 /// <param name="Organisation">Whose tasks the notifications are about.</param>
 /// <param name="Address">The address.</param>
 [GenerateSerializer, Immutable, Alias("notification-address")]
-public sealed partial record NotificationAddress(OrganisationId Organisation, string Address);
+public sealed partial record NotificationAddress(OrganisationId Organisation, string Address)
+{
+    /// <summary>True if the address gets sign-in links instead.</summary>
+    [Id(0)]
+    public bool IsForSignIn { get; init; }
+}
 
 /// <summary>Everything that is stored about somebody and that the caller may see.</summary>
 /// <param name="Person">Name, e-mail address and roles; null for somebody without an account.</param>

@@ -46,7 +46,12 @@ public sealed partial record KeyRequest(
     PersonId? Person,
     ImmutableArray<string> Scopes,
     DateTimeOffset? Expires,
-    KeyPurpose? Purpose = null);
+    KeyPurpose? Purpose = null)
+{
+    /// <summary>For a mailed sign-in link and its session: the sign-in address with which they end.</summary>
+    [Id(0)]
+    public SignInAddressId? SignInAddress { get; init; }
+}
 
 /// <summary>A key without its secret.</summary>
 /// <param name="Id">Its public id.</param>
@@ -77,4 +82,13 @@ public sealed partial record SessionDevice(string Name, bool IsShared);
 /// <param name="Organisation">The organisation; null for the installation.</param>
 /// <param name="Works">False if the link was used or revoked, or has expired.</param>
 [GenerateSerializer, Immutable, Alias("sign-in-link-target")]
-public sealed partial record SignInLinkTarget(OrganisationId? Organisation, bool Works);
+public sealed partial record SignInLinkTarget(OrganisationId? Organisation, bool Works)
+{
+    /// <summary>True if the link was sent to a sign-in address.</summary>
+    [Id(0)]
+    public bool IsMailed { get; init; }
+
+    /// <summary>The path at the desk for which a mailed link was requested; null for the first page.</summary>
+    [Id(1)]
+    public string? Page { get; init; }
+}

@@ -1,4 +1,5 @@
 using NetworkBackend.Callers;
+using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 
@@ -64,11 +65,28 @@ public interface IPersonGrain : IGrainWithStringKey
     /// <summary>Unlinks an identity provider, effective from the next request. For the person, their leaders and operators. Idempotent.</summary>
     [Alias("unlink-identity")] Task<Outcome<PersonView>> UnlinkIdentity(Command command, string issuer, CancellationToken cancellation);
 
+    /// <summary>
+    /// Makes a pending address the person's sign-in address at the caller's organisation, and ends the earlier one.
+    /// <see cref="Attention.ISignInAddresses.Confirm"/> calls this after it has checked the mailed code. Idempotent.
+    /// </summary>
+    [Alias("confirm-sign-in-address")]
+    Task<Outcome<PersonView>> ConfirmSignInAddress(Command command, SignInAddressId address, CancellationToken cancellation);
+
+    /// <summary>
+    /// Ends the person's sign-in address at an organisation, with its links and sessions. For the person's own session
+    /// there, and for leaders and operators who have signed in recently. Idempotent.
+    /// </summary>
+    [Alias("revoke-sign-in-address")]
+    Task<Outcome<PersonView>> RevokeSignInAddress(Command command, OrganisationId organisation, CancellationToken cancellation);
+
     /// <summary>Returns the organisation and role that the person acts in: the chosen organisation, or their only one.</summary>
     [Alias("acting-for")] Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation);
 
     /// <summary>Returns the person's current role in an organisation.</summary>
     [Alias("role-for")] Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation);
+
+    /// <summary>Returns the role for a link or session that comes from a sign-in address; none after the address has ended.</summary>
+    [Alias("role-by-mail")] Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation);
 
     /// <summary>True if the person is registered and not erased.</summary>
     [Alias("is-known")] Task<bool> IsKnown(CancellationToken cancellation);

@@ -13,6 +13,10 @@ namespace NetworkBackend.Persons;
 [GenerateSerializer, Immutable, Alias("person-id"), PrefixedFormat("per")]
 public readonly partial record struct PersonId(string Value);
 
+/// <summary>The id of a sign-in address. It is random, and new each time that an address is set.</summary>
+[GenerateSerializer, Immutable, Alias("sign-in-address-id"), PrefixedFormat("adr")]
+public readonly partial record struct SignInAddressId(string Value);
+
 /// <summary>A person's details. Stored outside of the journal, so that they can be erased.</summary>
 /// <param name="Name">The name.</param>
 /// <param name="Email">E-mail address, if given.</param>

@@ -17,6 +17,11 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
 {
     private const int Page = 1000;
 
+    private const string StaffAddresses = """
+        (SELECT person, organisation, address, FALSE AS signs_in FROM attention WHERE address IS NOT NULL
+          UNION SELECT person, organisation, address, TRUE AS signs_in FROM sign_in_address)
+        """;
+
     /// <summary>The participants of an organisation's activities, or of all, whom the search fits.</summary>
     public async Task<List<PersonEntry>> Participants(OrganisationId? of, SearchedPerson search, CancellationToken cancellation)
     {
@@ -66,7 +71,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         var people = await readModel.Query(
             where.Of($"""
                 SELECT p.id AS id, p.name AS name, p.email AS email, a.address AS address
-                FROM person p LEFT JOIN attention a ON a.person = p.id{(own is null ? "" : $" AND a.organisation = {own}")} WHERE {where}
+                FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{(own is null ? "" : $" AND a.organisation = {own}")} WHERE {where}
                 """),
             row => (Id: new PersonId(row.Text("id")), Name: row.Text("name"), Email: row.TextOrNull("email"), Address: row.TextOrNull("address")),
             cancellation);
@@ -74,13 +79,16 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
             .DistinctBy(it => it.Id).Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, null, it.Id, null));
     }
 
-    /// <summary>The addresses for notifications, of one organisation or of all.</summary>
+    /// <summary>The addresses for notifications and for signing in, of one organisation or of all.</summary>
     public Task<ImmutableArray<NotificationAddress>> Addresses(PersonId person, OrganisationId? of, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT organisation, address FROM attention
-        WHERE person = {person.Value} AND address IS NOT NULL AND organisation = COALESCE({of?.Value}, organisation) ORDER BY organisation
-        """,
-        row => new NotificationAddress(new(row.Text("organisation")), row.Text("address")), cancellation);
+        new Statement(
+            $"""
+            SELECT organisation, address, signs_in FROM {StaffAddresses} a
+            WHERE person = @p0 AND organisation = COALESCE(@p1, organisation) ORDER BY organisation, signs_in, address
+            """,
+            [person.Value, of?.Value]),
+        row => new NotificationAddress(new(row.Text("organisation")), row.Text("address")) { IsForSignIn = row.Bool("signs_in") },
+        cancellation);
 
     /// <summary>What a person typed at the desk and has not saved, at one organisation or at all.</summary>
     public Task<ImmutableArray<UnsavedText>> UnsavedTexts(PersonId person, OrganisationId? of, CancellationToken cancellation) =>

@@ -16,6 +16,8 @@ internal static class StepWording
         "role-removed" =>
             say["Kolleger som mistet en rolle", "Kollegaer som mista ei rolle", "Colleagues who lost a role"],
         "sign-in-unlinked" => say["Frakoblede innlogginger", "Fråkopla innloggingar", "Unlinked sign-ins"],
+        "sign-in-address-ended" =>
+            say["Fjernede innloggingsadresser", "Fjerna innloggingsadresser", "Removed sign-in addresses"],
         "disabled" => say["Webhooker som er slått av", "Webhookar som er slått av", "Disabled webhooks"],
         "secret-replaced" =>
             say["Webhooker med ny hemmelighet", "Webhookar med ny løyndom", "Webhooks with a new secret"],

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Attention.MailedLinks;
+using NetworkBackend.Attention.SignInByMail;
 using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Attention;
@@ -18,13 +19,13 @@ internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statemen
 
 /// <summary>Decides who gets e-mail, and writes it: to participants, and to staff.</summary>
 internal sealed partial class MailWriters(
-    MailQueue mails, SignUpMailer signUps, TaskMailer tasks, LinkMailer links, RestoreMail restored,
+    MailQueue mails, SignUpMailer signUps, TaskMailer tasks, LinkMailer links, SignInMailer signIns, RestoreMail restored,
     ILogger<MailWriters> log) : ISingleton
 {
     /// <summary>Queues a message for each new reason, and removes those to people who were erased. Never throws, because the next round tries again.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
-        foreach (var step in new[] { mails.Clean, signUps.Queue, signUps.Remind, tasks.Queue })
+        foreach (var step in new[] { signIns.Queue, mails.Clean, signUps.Queue, signUps.Remind, tasks.Queue })
         {
             try
             {
@@ -42,6 +43,7 @@ internal sealed partial class MailWriters(
     {
         TaskMailer.Type => await tasks.Write(mail, cancellation),
         LinkMailer.Type => await links.Write(mail, cancellation),
+        SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.Write(mail, cancellation),
         _ => await restored.WithWarning(mail, await signUps.Write(mail, cancellation), cancellation),
     };
 

@@ -1,4 +1,5 @@
 using NetworkBackend.Activities;
+using NetworkBackend.Attention.SignInByMail;
 using NetworkBackend.Restores;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
@@ -14,7 +15,7 @@ internal sealed class RestoreMail(SignUpMailer mailer, IReadModel readModel, IEv
     {
         await mailer.Queue(cancellation);
         var repeated = Statement.Of($"DELETE FROM mail WHERE at >= {restored} AND type <> {SignUpMail.Offered}");
-        await store.Write([repeated], restored, cancellation);
+        await store.Write([repeated, .. SignInMailboxes.AfterRestore], restored, cancellation);
     }
 
     /// <summary>Adds "Ring først" to a reminder until the activity's owner has checked what the restore lost.</summary>

@@ -246,7 +246,7 @@ internal sealed class KeyDefinition : IAggregateDefinition<ApiKey, KeyEvent>
 
     public ImmutableArray<string> Tables { get; } = ["key_row"];
 
-    public int SnapshotForm => 3;
+    public int SnapshotForm => 4;
 
     public ApiKey With(ApiKey state, KeyEvent change) => state.With(change);
 

@@ -2,6 +2,7 @@ using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
 using NetworkBackend.Shared.Journals;
 using Orleans.Concurrency;
 
@@ -112,12 +113,20 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         return outcome.Select(_ => begun.Value!);
     }
 
-    public Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation)
+    public async Task<Outcome<SignInLinkTarget>> LinkTarget(string presented, CancellationToken cancellation)
     {
         var link = Journal.Durable.State;
         ForgetIfUnknown();
 
-        return Task.FromResult(link.LinkTarget(presented, clock.Now()));
+        var target = link.LinkTarget(presented, clock.Now());
+        if (!target.Succeeded || link.Request?.SignInAddress is not { } address)
+        {
+            return target;
+        }
+
+        var role = await PersonsRole(link.Request, cancellation);
+        var page = await SignInAddressRows.PageOf(readModel, address, Id, cancellation);
+        return target.Value with { Works = target.Value.Works && role != Role.None, IsMailed = true, Page = page };
     }
 
     public async Task<Outcome<KeyView>> AddPasskey(Command command, string device, string passkey, CancellationToken cancellation)
@@ -203,6 +212,7 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
     /// <summary>The current role of the key's person; null if the key belongs to no person.</summary>
     private async ValueTask<Role?> PersonsRole(KeyRequest? request, CancellationToken cancellation) => request switch
     {
+        { Person: { } person, SignInAddress: not null } => await GrainFactory.Person(person).RoleByMail(Id, request, cancellation),
         { Person: { } person, Organisation: { } organisation } => await GrainFactory.Person(person).RoleFor(organisation, cancellation),
         { Person: { } person } => await GrainFactory.Person(person).IsKnown(cancellation) ? Role.Operator : Role.None,
         _ => null,

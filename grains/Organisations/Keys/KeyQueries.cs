@@ -57,8 +57,17 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             : by.IsOperator ? await readModel.Query(new Statement($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []), View, cancellation)
             : [];
         var now = clock.GetUtcNow();
-        return [.. keys.Where(it => it.Request.Purpose is KeyPurpose.Session or KeyPurpose.Passkey && !(it.Request.Expires <= now) && !(it.Retires <= now))
-            .OrderByDescending(it => it.Issued)];
+        var signIns = keys.Where(it => it.Request.Purpose is KeyPurpose.Session or KeyPurpose.Passkey);
+        List<KeyView> valid = [];
+        foreach (var key in signIns.Where(it => !(it.Request.Expires <= now) && !(it.Retires <= now)))
+        {
+            if (!await HasEndedWithAddress(key, cancellation))
+            {
+                valid.Add(key);
+            }
+        }
+
+        return [.. valid.OrderByDescending(it => it.Issued)];
     }
 
     public async Task<Role> RoleNow(Caller by, CancellationToken cancellation) => by switch
@@ -86,6 +95,10 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     /// <param name="now">The current time.</param>
     public static bool Holds(IRow row, DateTimeOffset now) =>
         !(row.TimeOrNull("retires") <= now) && !(JournalJson.Read<KeyRequest>(row.Text("request")).Expires <= now);
+
+    private async Task<bool> HasEndedWithAddress(KeyView key, CancellationToken cancellation) =>
+        key.Request is { SignInAddress: not null, Person: { } person }
+        && await GrainFactory.Person(person).RoleByMail(key.Id, key.Request, cancellation) == Role.None;
 
     private static KeyView View(IRow row) => new(
         new(row.Text("id")),

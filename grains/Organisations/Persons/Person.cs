@@ -16,6 +16,8 @@ namespace NetworkBackend.Persons;
 [JsonDerivedType(typeof(AuthorityRevoked), "person.authority_revoked")]
 [JsonDerivedType(typeof(IdentityLinked), "person.identity_linked")]
 [JsonDerivedType(typeof(IdentityUnlinked), "person.identity_unlinked")]
+[JsonDerivedType(typeof(SignInAddressConfirmed), "person.sign_in_address_confirmed")]
+[JsonDerivedType(typeof(SignInAddressRevoked), "person.sign_in_address_revoked")]
 [JsonDerivedType(typeof(PersonCorrected), "person.corrected")]
 [JsonDerivedType(typeof(PersonErased), "person.erased")]
 internal abstract record PersonEvent;
@@ -34,6 +36,11 @@ internal sealed record AuthorityRevoked(OrganisationId Organisation) : PersonEve
 internal sealed record IdentityLinked(string Issuer, DateTimeOffset At, KeyId? With = null) : PersonEvent;
 
 internal sealed record IdentityUnlinked(string Issuer) : PersonEvent;
+
+/// <summary>Replaces the person's earlier sign-in address at the same organisation.</summary>
+internal sealed record SignInAddressConfirmed(SignInAddress Address) : PersonEvent;
+
+internal sealed record SignInAddressRevoked(OrganisationId Organisation) : PersonEvent;
 
 /// <summary>The name or the e-mail address was corrected. Both are stored outside the journal.</summary>
 internal sealed record PersonCorrected : PersonEvent;
@@ -55,7 +62,17 @@ internal sealed record Person
 
     public ImmutableArray<LinkedIdentity> Identities { get; init; } = [];
 
+    public ImmutableArray<SignInAddress> SignInAddresses { get; init; } = [];
+
     public Role RoleFor(OrganisationId organisation) => Authorities.FirstOrDefault(it => it.Organisation == organisation)?.Role ?? Role.None;
+
+    /// <summary>The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.</summary>
+    public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
+    {
+        var address = SignInAddresses.FirstOrDefault(it => it.Covers(key, request));
+        var isTurnedOff = request.Purpose == KeyPurpose.SignInLink && !option.IsOn;
+        return address is null || isTurnedOff ? Role.None : RoleFor(address.Organisation);
+    }
 
     /// <summary>
     /// True for operators, and for a credential of the person if all their roles are in its organisation. Leaders can make such credentials for their staff, so
@@ -170,6 +187,43 @@ internal sealed record Person
         _ => new IdentityUnlinked(issuer),
     };
 
+    public Decision<PersonEvent> ConfirmSignInAddress(Caller by, PersonId id, SignInAddressId addressId, DateTimeOffset now)
+    {
+        if (by is not { Organisation: { } organisation, Key: { } session, IsOldSession: false } || by.Person != id)
+        {
+            return PersonRefusals.NotOneself;
+        }
+
+        SignInAddress address = new(addressId, organisation, session);
+        if (SignInAddresses.Contains(address))
+        {
+            return Decision.AlreadySo;
+        }
+
+        Decision<PersonEvent> confirmed = new SignInAddressConfirmed(address);
+        return confirmed with { Personal = SignInAddressRows.Confirm(id, address, now) };
+    }
+
+    /// <summary>Also withdraws a pending address, which has no event.</summary>
+    public Decision<PersonEvent> RevokeSignInAddress(Caller by, PersonId id, OrganisationId organisation)
+    {
+        var isOwn = by.Person == id && by.Organisation == organisation;
+        var isRecentLeader = by.MayLead(organisation) && !by.IsOldSession;
+        if (!isOwn && !isRecentLeader)
+        {
+            return PersonRefusals.NotTheirLeader;
+        }
+
+        if (RoleFor(organisation) == Role.None)
+        {
+            return PersonRefusals.NotFound;
+        }
+
+        var hasAddress = SignInAddresses.Any(it => it.Organisation == organisation);
+        Decision<PersonEvent> decision = hasAddress ? new SignInAddressRevoked(organisation) : Decision.AlreadySo;
+        return decision with { Personal = [SignInAddressRows.Revoke(id, organisation)] };
+    }
+
     /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>
     public Outcome<Authority> ActingFor(OrganisationId? chosen) => Authorities switch
     {
@@ -192,16 +246,21 @@ internal sealed record Person
     public Person With(PersonEvent change) => change switch
     {
         PersonRegistered it => this with { IsRegistered = true, RegisteredFor = it.For },
-        PersonErased => this with { IsErased = true, Authorities = [], Identities = [] },
+        PersonErased => this with { IsErased = true, Authorities = [], Identities = [], SignInAddresses = [] },
         IdentityLinked it => this with { Identities = [.. Identities, new(it.Issuer, it.At) { With = it.With }] },
         IdentityUnlinked it => this with { Identities = [.. Identities.Where(identity => identity.Issuer != it.Issuer)] },
         AuthorityGranted it => this with { Authorities = [.. Without(it.Organisation), new(it.Organisation, it.Role)] },
-        AuthorityRevoked it => this with { Authorities = [.. Without(it.Organisation)] },
+        AuthorityRevoked it => this with { Authorities = [.. Without(it.Organisation)], SignInAddresses = AddressesOutside(it.Organisation) },
+        SignInAddressConfirmed it => this with { SignInAddresses = AddressesOutside(it.Address.Organisation).Add(it.Address) },
+        SignInAddressRevoked it => this with { SignInAddresses = AddressesOutside(it.Organisation) },
         _ => this,
     };
 
     /// <summary>True if the person has a role in another organisation, or an operator's key.</summary>
     private bool ActsElsewhere(OrganisationId? than, bool operates) => operates || Authorities.Any(it => it.Organisation != than);
+
+    private ImmutableArray<SignInAddress> AddressesOutside(OrganisationId organisation) =>
+        SignInAddresses.RemoveAll(it => it.Organisation == organisation);
 
     private bool HasIdentity(string issuer) => Identities.Any(it => it.Issuer == issuer);
 
@@ -272,7 +331,7 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
 
     public ImmutableArray<string> Tables { get; } = ["authority_row"];
 
-    public int SnapshotForm => 3;
+    public int SnapshotForm => 4;
 
     public Person With(Person state, PersonEvent change) => state.With(change);
 
@@ -284,6 +343,8 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
         AuthorityRevoked it => $"ended the authority of the person {id} to act for {it.Organisation}",
         IdentityLinked it => $"linked an identity of {it.Issuer} to the person {id}",
         IdentityUnlinked it => $"removed an identity of {it.Issuer} from the person {id}",
+        SignInAddressConfirmed it => $"confirmed a sign-in address of the person {id} for {it.Address.Organisation}",
+        SignInAddressRevoked it => $"revoked the sign-in address of the person {id} for {it.Organisation}",
         PersonCorrected => $"corrected the name or e-mail address of the person {id}",
         PersonErased => $"erased the personal data of the person {id}",
         _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
@@ -294,6 +355,8 @@ internal sealed class PersonDefinition : IAggregateDefinition<Person, PersonEven
         PersonRegistered { For: { } organisation } => [organisation],
         AuthorityGranted granted => [granted.Organisation],
         AuthorityRevoked revoked => [revoked.Organisation],
+        SignInAddressConfirmed confirmed => [confirmed.Address.Organisation],
+        SignInAddressRevoked revoked => [revoked.Organisation],
         IdentityLinked or IdentityUnlinked or PersonCorrected or PersonErased => [.. it.Before.Authorities.Select(authority => authority.Organisation)],
         _ => [],
     };

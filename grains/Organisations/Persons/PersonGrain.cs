@@ -11,7 +11,8 @@ using NetworkBackend.UnsavedTexts;
 namespace NetworkBackend.Persons;
 
 [GrainType("person")]
-internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadModel readModel, Identities identities, TimeProvider clock)
+internal sealed class PersonGrain(
+    IJournal<Person, PersonEvent> journal, IReadModel readModel, Identities identities, MailSignInOption mailSignIn, TimeProvider clock)
     : EventSourcedGrain<Person, PersonEvent>(journal), IPersonGrain
 {
     private PersonId Id => new(IdText);
@@ -98,6 +99,7 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
             Statement.Of($"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}") with { Erases = true },
             Statement.Of($"DELETE FROM identity WHERE person = {Id.Value}") with { Erases = true },
             Statement.Of($"DELETE FROM attention WHERE person = {Id.Value}") with { Erases = true },
+            SignInAddressRows.Forget(Id),
             UnsavedTextGrain.Forget(Id),
             .. KeyLabels.Forget(Id),
             .. Registrants.Forget(Id),
@@ -125,11 +127,26 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
         return await View(outcome, command.By, cancellation);
     }
 
+    public async Task<Outcome<PersonView>> ConfirmSignInAddress(Command command, SignInAddressId address, CancellationToken cancellation)
+    {
+        var outcome = await Record(command, it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()), AppendExtras.None, cancellation);
+        return await View(outcome, command.By, cancellation);
+    }
+
+    public async Task<Outcome<PersonView>> RevokeSignInAddress(Command command, OrganisationId organisation, CancellationToken cancellation)
+    {
+        var outcome = await Record(command, it => it.RevokeSignInAddress(command.By, Id, organisation), AppendExtras.None, cancellation);
+        return await View(outcome, command.By, cancellation);
+    }
+
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
         Task.FromResult(Journal.Durable.State.ActingFor(chosen));
 
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Journal.Durable.State.RoleFor(organisation));
+
+    public Task<Role> RoleByMail(KeyId key, KeyRequest request, CancellationToken cancellation) =>
+        Task.FromResult(Journal.Durable.State.RoleByMail(key, request, mailSignIn));
 
     public Task<bool> IsKnown(CancellationToken cancellation)
     {
@@ -158,7 +175,9 @@ internal sealed class PersonGrain(IJournal<Person, PersonEvent> journal, IReadMo
     private async Task<Outcome<PersonView>> Revoke(
         Command command, OrganisationId organisation, ImmutableArray<Statement> rules, CancellationToken cancellation)
     {
-        AppendExtras extras = new([], [.. rules, AttentionGrain.Forget(Id, organisation), UnsavedTextGrain.Forget(Id, organisation)]);
+        Statement[] erasures =
+            [AttentionGrain.Forget(Id, organisation), SignInAddressRows.Forget(Id, organisation), UnsavedTextGrain.Forget(Id, organisation)];
+        AppendExtras extras = new([], [.. rules, .. erasures]);
         var outcome = await Record(command, it => it.Revoke(command.By, organisation), extras, cancellation);
         return await View(outcome, command.By, cancellation);
     }

@@ -7,15 +7,17 @@ using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Persons;
 
-/// <summary>Removed and lowered roles, and unlinked sign-ins. An erased person is in the log as an erasure.</summary>
+/// <summary>Removed and lowered roles, unlinked sign-ins, and ended sign-in addresses. An erased person is in the log as an erasure.</summary>
 internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 {
     private const string RoleRemoved = "role-removed";
     private const string SignInUnlinked = "sign-in-unlinked";
+    private const string AddressEnded = "sign-in-address-ended";
 
     public IEnumerable<Removal> In(Transition<Person, PersonEvent> change) => change.After.IsErased ? [] :
     [
         .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
+        .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
 
         // Never reversed: the identity that is linked later can be another one.
         .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
@@ -25,6 +27,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     {
         RoleRemoved when Roles(state).Contains(removal.Subject) => Lower(removal, new(context.Id)),
         SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => Unlink(removal.Subject, context.Id),
+        AddressEnded => EndAddress(state, new(removal.Subject)),
         _ => Decision.AlreadySo,
     };
 
@@ -45,7 +48,28 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         }
 
         Decision<PersonEvent> revoked = new AuthorityRevoked(organisation);
-        return revoked with { Personal = [AttentionGrain.Forget(person, organisation), UnsavedTextGrain.Forget(person, organisation)] };
+        return revoked with
+        {
+            Personal =
+            [
+                AttentionGrain.Forget(person, organisation),
+                SignInAddressRows.Forget(person, organisation),
+                UnsavedTextGrain.Forget(person, organisation),
+            ],
+        };
+    }
+
+    private static IEnumerable<SignInAddressId> AddressIds(Person person) => person.SignInAddresses.Select(it => it.Id);
+
+    private static Decision<PersonEvent> EndAddress(Person person, SignInAddressId id)
+    {
+        if (person.SignInAddresses.FirstOrDefault(it => it.Id == id) is not { } address)
+        {
+            return Decision.AlreadySo;
+        }
+
+        Decision<PersonEvent> revoked = new SignInAddressRevoked(address.Organisation);
+        return revoked with { Personal = [SignInAddressRows.Delete(id)] };
     }
 
     private static Decision<PersonEvent> Unlink(string issuer, string person)

@@ -104,6 +104,7 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
             Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {it.Id}"),
             Statement.Of($"DELETE FROM identity WHERE person = {it.Id}"),
             Statement.Of($"DELETE FROM attention WHERE person = {it.Id}"),
+            SignInAddressRows.Forget(new(it.Id)),
             UnsavedTextGrain.Forget(new(it.Id)),
             .. Registrants.Forget(new PersonId(it.Id)),
             .. KeyLabels.Forget(new(it.Id)),

@@ -24,10 +24,24 @@ public class GettingStarted(RunningGateway gateway)
         await leader.Follow("Venter på deg");
 
         Assert.DoesNotContain("Kom i gang", leader.Text, StringComparison.Ordinal);
-        await leader.Follow("Logg inn uten lenke neste gang");
+        await leader.Follow("Meg");
         Assert.Matches("(?s)etter 12 timer.*bare den som drifter", leader.Text);
         await Visitor.Link(gateway, centre, "leader");
         await leader.Follow("Meg");
         Assert.Matches(@"Kari\S* kan gi deg en ny lenke", leader.Text);
+    }
+
+    [Theory]
+    [InlineData("Skriv en sak", "saker/ny"), InlineData("Planlegg en aktivitet", "aktiviteter"), InlineData("Svar på en høring", "svar")]
+    public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
+    {
+        var centre = await gateway.Centre();
+        using var editor = await Visitor.For(gateway, centre);
+        using var reader = await Visitor.For(gateway, centre, "reader");
+
+        await editor.Follow(job);
+
+        Assert.Equal((200, $"/desk/{centre}/{path}"), (editor.Status, editor.Address));
+        Assert.DoesNotContain(job, reader.Text, StringComparison.Ordinal);
     }
 }

@@ -1,19 +1,14 @@
 using Microsoft.Extensions.DependencyInjection;
-using NetworkBackend.Tests.Gateway.Running;
-using NetworkBackend.Tests.Silo;
+using NetworkBackend.Attention;
+using NetworkBackend.Tests.Attention;
 
 namespace NetworkBackend.Tests.Desk;
 
-/// <summary>A gateway whose sessions a test can make old.</summary>
-public sealed class AgeingSessions : RunningGateway
-{
-    internal SetClock Clock { get; } = new(TestClock.Now);
+[CollectionDefinition("ageing sessions")]
+public sealed class WithAgeingSessions : ICollectionFixture<AgeingSessions>;
 
-    protected override void Add(IServiceCollection services) => Clock.Set(services);
-}
-
-[Trait("Size", "rest")]
-public class SigningWithAMailedLink(AgeingSessions gateway) : IClassFixture<AgeingSessions>
+[Collection("ageing sessions"), Trait("Size", "rest")]
+public class SigningWithAMailedLink(AgeingSessions gateway)
 {
     private const string Objection = "Tilskuddet er for lavt.";
 
@@ -78,12 +73,51 @@ public class SigningWithAMailedLink(AgeingSessions gateway) : IClassFixture<Agei
         Assert.Equal(holds, leader.Text.Contains("Send meg en lenke", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task a_sign_in_address_lets_her_send_the_typed_answer_from_another_device()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        gateway.Clock.Now += TimeSpan.FromHours(13);
+        var text = await Answer(kari.Phone, kari.Centre);
+
+        await kari.Phone.Press("Send meg en lenke");
+        await StaffMember.Use(kari.Computer, await kari.Inbox.NextLink());
+        await kari.Computer.Press("Gi svar");
+
+        var response = await gateway.Operator.Get($"{text}/response");
+        Assert.Contains("\"dissent\"", response.Json.GetRawText(), StringComparison.Ordinal);
+        Assert.Contains(Objection, kari.Computer.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task failing_mail_gives_a_warning_and_the_link_comes_later()
+    {
+        var centre = await gateway.Centre();
+        using var leader = await LeaderOfYesterday(centre);
+        var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
+        gateway.Post.Refused[AddressOf(centre)] = MailFault.Server;
+        await Answer(leader, centre);
+        await leader.Press("Send meg en lenke");
+        await Waiting.Until(async () => await mailer.Trouble(default) is not null);
+
+        await Answer(leader, centre);
+        await leader.Press("Send meg en lenke");
+        var page = leader.Text;
+        gateway.Post.Refused.Clear();
+        gateway.Clock.Now += TimeSpan.FromMinutes(2);
+        await leader.Open(await LastLink(centre));
+
+        Assert.Matches("(?s)Vi får ikke sendt e-post.*bare den som drifter", page);
+        Assert.Contains("Ja, det er meg", leader.Text, StringComparison.Ordinal);
+    }
+
     private static string AddressOf(string centre) => $"{centre}@senteret.example";
 
-    /// <summary>She confirmed her address on the first page after the sign-in.</summary>
+    /// <summary>She confirmed her address just after the sign-in.</summary>
     private async Task<Visitor> LeaderOfYesterday(string centre)
     {
         var leader = await Visitor.For(gateway, centre, "leader");
+        await leader.Follow("Meg");
         await leader.Press("Bekreft adressen", ("epost", AddressOf(centre)), ("epostvalg", "Never"));
         await leader.Open(await LastLink(centre));
         await leader.Press("Ja, det er meg");

@@ -53,6 +53,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     public void names_every_code_somewhere() => Assert.Equal(
         [
             "activity.no_door_link", "activity.no_message", "auth.link_ended", "desk.other_site",
+            "mail.address_public", "mail.address_taken", "mail.address_unchanged", "mail.daily_limit",
             "mail.link_ended", "mail.link_of_other_session", "mail.link_unavailable", "mail.no_address",
             "mail.sign_in_again", "mail.unconfirmed", "membership.last_coordinator", "method.not_allowed",
             "request.last_leader", "request.not_leader", "weekly.closed_days", "weekly.exception_past", "weekly.overlap",

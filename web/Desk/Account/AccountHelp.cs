@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Web.Desk.Help;
 using NetworkBackend.Web.Desk.SignIn;
+using NetworkBackend.Web.Desk.SignInByMail;
 using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Account;
@@ -21,6 +22,16 @@ internal static class AccountHelp
                     "Adressen til skrivebordet er nettstedets adresse med **/desk** bak.",
                     "Adressa til skrivebordet er adressa til nettstaden med **/desk** bak.",
                     "The address of the desk is the site’s address followed by **/desk**."]),
+            new(words.SignInWithMail,
+                words[
+                    $"Sender nettstedet e-post, trykker du på **{words.SetSignInAddress}** innen 12 timer etter at du logget inn.",
+                    $"Sender nettstaden e-post, trykkjer du på **{words.SetSignInAddress}** innan 12 timar etter at du logga inn.",
+                    $"If the site sends e-mail, press **{words.SetSignInAddress}** within 12 hours of signing in."],
+                words.MailboxSignsIn,
+                words[
+                    $"Senere velger du **{words.MailMeALink}** når du skal logge inn, også på en annen enhet.",
+                    $"Seinare vel du **{words.MailMeALink}** når du skal logge inn, òg på ei anna eining.",
+                    $"Later, choose **{words.MailMeALink}** when you sign in, also on another device."]),
             new(words["Signere uten passnøkkel", "Signere utan passnøkkel", "Sign without a passkey"],
                 words[
                     "Sender nettstedet e-post, kan ledere bekrefte adressen sin rett etter at de har logget inn.",

@@ -14,7 +14,8 @@ namespace NetworkBackend.Web.Desk.Account;
 /// <param name="Name">The person's name; null for an operator without a person.</param>
 /// <param name="Sessions">Their sessions and passkeys, newest first.</param>
 /// <param name="Mail">Their e-mail preferences.</param>
-public sealed record AccountModel(string? Name, ImmutableArray<KeyView> Sessions, MailChoice Mail);
+/// <param name="SignIn">Their sign-in address.</param>
+public sealed record AccountModel(string? Name, ImmutableArray<KeyView> Sessions, MailChoice Mail, OwnSignInAddress SignIn);
 
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
@@ -43,9 +44,10 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     {
         var details = await Details(it, cancellation);
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
-        return await renderer.Desk<AccountPage>(
-            it.At, new AccountModel(details?.Name, await grains.KeyQueries.Sessions(it.By, cancellation),
-                mail with { Address = mail.Address ?? details?.Email }));
+        var sessions = await grains.KeyQueries.Sessions(it.By, cancellation);
+        var signIn = await grains.SignInAddresses.Own(it.By, cancellation);
+        AccountModel model = new(details?.Name, sessions, mail with { Address = mail.Address ?? details?.Email }, signIn);
+        return await renderer.Desk<AccountPage>(it.At, model);
     }
 
     private async Task<DeskResponse> ChooseMail(DeskRequest it, CancellationToken cancellation)

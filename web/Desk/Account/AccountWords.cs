@@ -8,11 +8,28 @@ internal static class AccountWords
     extension(DeskWords words)
     {
         public string Me => words["Meg", "Meg", "Me"];
-        public string YourMail => words["E-posten din", "E-posten din", "Your e-mail"];
-        public string SignByMail => words[
-            "Bekreft e-posten din nå, så kan du signere senere",
-            "Stadfest e-posten din no, så kan du signere seinare",
-            "Confirm your e-mail now, so that you can sign later"];
+        public string YourMail => words["Varsler på e-post", "Varsel på e-post", "Notifications by e-mail"];
+        public string HowNextTime => words[
+            "Hvordan vil du logge inn neste gang?",
+            "Korleis vil du logge inn neste gong?",
+            "How will you sign in next time?"];
+        public string PasskeyInShort => words[
+            "Med fingeravtrykk, ansikt eller skjermlås:",
+            "Med fingeravtrykk, ansikt eller skjermlås:",
+            "With your fingerprint, face or screen lock:"];
+        public string NotNow => words["Ikke nå", "Ikkje no", "Not now"];
+        public string ChooseSignInBy(string time) => words[
+            $"Velg innen {time} hvordan du vil logge inn neste gang",
+            $"Vel innan {time} korleis du vil logge inn neste gong",
+            $"Choose by {time} how you will sign in next time"];
+        public string NeedToSignInAgain => words[
+            "Må du logge inn på nytt?",
+            "Må du logge inn på nytt?",
+            "Do you need to sign in again?"];
+        public string AskTheOperator => words[
+            "Den som drifter nettstedet, kan gi deg en lenke.",
+            "Den som driftar nettstaden, kan gi deg ei lenke.",
+            "The site’s operator can give you a link."];
         public string MailTitle => words[
             "E-post når noe venter", "E-post når noko ventar", "E-mail when something is waiting"];
         public string IsAddressRight => words[

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Keys;
 using NetworkBackend.Outcomes;
@@ -14,9 +15,21 @@ namespace NetworkBackend.Web.Desk.Colleagues;
 /// <param name="Address">The complete URL.</param>
 public sealed record SignInLinkModel(string Name, string Address);
 
+/// <summary>An organisation's staff.</summary>
+/// <param name="Staff">The staff, by name.</param>
+/// <param name="Addresses">Their sign-in addresses.</param>
+public sealed record ColleaguesModel(ImmutableArray<StaffView> Staff, ImmutableArray<SignInAddressView> Addresses);
+
+/// <summary>The model of the page that asks before a colleague is removed.</summary>
+/// <param name="Colleague">The colleague.</param>
+/// <param name="All">All staff, whose sign-in addresses a leader may have set.</param>
+public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel All);
+
 /// <summary>Manages an organisation's staff.</summary>
 internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    public const string RevokeAddressButton = "fjern-adresse";
+
     private const int Most = 200;
 
     public static DeskMenuEntry Menu { get; } = new(5, "/kolleger", at => at.Words.Colleagues)
@@ -29,16 +42,23 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         new("colleaguesPage", "GET", "/desk/{organisation}/kolleger", Role.Reader, List),
         new("addColleague", "POST", "/desk/{organisation}/kolleger", Role.Leader, Add) { NeedsRecentSignIn = true },
         new("changeColleague", "POST", "/desk/{organisation}/kolleger/{id}", Role.Leader, With<PersonId>(Change))
-            { NeedsRecentSignIn = true, ButtonName = "rolle", Buttons = ["lenke", "fjern", .. Enum.GetNames<Role>()] },
+            { NeedsRecentSignIn = true, ButtonName = "rolle", Buttons = ["lenke", "fjern", RevokeAddressButton, .. Enum.GetNames<Role>()] },
         new("removeColleaguePage", "GET", "/desk/{organisation}/kolleger/{id}/fjern", Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },
     ];
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
-        var staff = await grains.PersonQueries.Staff(it.By, it.Organisation, null, Most, cancellation);
-        return staff.Succeeded
-            ? await renderer.Desk<ColleaguesPage>(it.At, staff.Value.OrderBy(person => person.Details?.Name, StringComparer.CurrentCulture).ToImmutableArray())
-            : (await renderer.Desk<ColleaguesPage>(it.At.With(staff.Refusal), ImmutableArray<StaffView>.Empty)) with { Status = 403 };
+        var colleagues = await Load(it, cancellation);
+        return colleagues.Succeeded
+            ? await renderer.Desk<ColleaguesPage>(it.At, colleagues.Value)
+            : (await renderer.Desk<ColleaguesPage>(it.At.With(colleagues.Refusal), new ColleaguesModel([], []))) with { Status = 403 };
+    }
+
+    private async Task<Outcome<ColleaguesModel>> Load(DeskRequest request, CancellationToken cancellation)
+    {
+        var staff = await grains.PersonQueries.Staff(request.By, request.Organisation, null, Most, cancellation);
+        var addresses = await grains.SignInAddresses.List(request.By, request.Organisation, cancellation);
+        return staff.Select(all => new ColleaguesModel([.. all.OrderBy(it => it.Details?.Name, StringComparer.CurrentCulture)], addresses));
     }
 
     /// <summary>Registers a person, grants them a role, and returns a sign-in link.</summary>
@@ -53,12 +73,13 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     /// <summary>Asks before a colleague is removed.</summary>
     private async Task<DeskResponse> ShowRemoving(DeskRequest it, CancellationToken cancellation)
     {
-        var staff = await grains.PersonQueries.Staff(it.By, it.Organisation, null, Most, cancellation);
-        return it.Id<PersonId>() is { } id && staff.Succeeded && staff.Value.FirstOrDefault(person => person.Person == id) is { } colleague
-            ? await renderer.Desk<RemoveColleaguePage>(it.At, colleague) : DeskResponse.To($"{it.At.Home}/kolleger");
+        var all = (await Load(it, cancellation)).Value;
+        return all?.Staff.FirstOrDefault(person => person.Person == it.Id<PersonId>()) is { } colleague
+            ? await renderer.Desk<RemoveColleaguePage>(it.At, new RemoveColleagueModel(colleague, all))
+            : DeskResponse.To($"{it.At.Home}/kolleger");
     }
 
-    /// <summary>Creates a new sign-in link, changes the role, or revokes it.</summary>
+    /// <summary>Creates a new sign-in link, revokes the sign-in address, or changes or revokes the role.</summary>
     private async Task<DeskResponse> Change(DeskRequest it, PersonId id, CancellationToken cancellation)
     {
         var person = grains.Person(id);
@@ -66,6 +87,14 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         {
             var colleague = await person.Get(it.By, cancellation);
             return colleague.Succeeded ? await Link(it, colleague.Value, cancellation) : await List(it.With(colleague.Refusal), cancellation);
+        }
+
+        if (it.Button == RevokeAddressButton)
+        {
+            var revoked = await person.RevokeSignInAddress(it.Command(), it.Organisation, cancellation);
+            return revoked.Succeeded
+                ? DeskResponse.To($"{it.At.Home}/kolleger", "innloggingsadresse-fjernet")
+                : await List(it.With(revoked.Refusal), cancellation);
         }
 
         var role = it.Button == "fjern" ? Role.None : it.Choice("rolle", Role.None);

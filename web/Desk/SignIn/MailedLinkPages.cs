@@ -3,6 +3,7 @@ using NetworkBackend.Attention;
 using NetworkBackend.Callers;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignInByMail;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.SignIn;
@@ -48,7 +49,15 @@ internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer rendere
     {
         MailedLinkTarget target = new(MailedLinkPurpose.Answer, SignInPages.Wanted(request) ?? request.At.Home);
         var sent = await grains.MailedLinks.Send(request.By, target, cancellation);
-        return sent.Succeeded ? DeskResponse.To(target.Page, "svarlenke-sendt") : await Render(request, "", sent);
+        if (!sent.Succeeded)
+        {
+            return await Render(request, "", sent);
+        }
+
+        var isMailFailing = await grains.Mailer.Trouble(cancellation) is not null;
+        return isMailFailing
+            ? await renderer.Desk<LinkRequestedPage>(request.At, new LinkRequestedModel(request.At.Words.AnswerIsKept, target.Page))
+            : DeskResponse.To(target.Page, "svarlenke-sendt");
     }
 
     private Task<DeskResponse> Render(DeskRequest request, string code, Outcome<MailedLinkTarget> target)

@@ -40,9 +40,9 @@ internal static class MailedLinkWords
             "Stadfest adressa",
             "Confirm the address"];
         public string WhyConfirmAddress => words[
-            "Med en bekreftet e-postadresse kan du signere felles tekster også uten passnøkkel.",
-            "Med ei stadfesta e-postadresse kan du signere felles tekstar òg utan passnøkkel.",
-            "With a confirmed e-mail address, you can sign joint texts even without a passkey."];
+            "Med en bekreftet e-postadresse kan du signere felles tekster også uten passnøkkel. Den logger deg ikke inn.",
+            "Med ei stadfesta e-postadresse kan du signere felles tekstar òg utan passnøkkel. Ho loggar deg ikkje inn.",
+            "With a confirmed e-mail address, you can sign joint texts even without a passkey. It does not sign you in."];
         public string ConfirmAfterSignIn => words[
             "Du kan bekrefte den de første 12 timene etter at du har logget inn.",
             "Du kan stadfeste henne dei første 12 timane etter at du har logga inn.",

@@ -22,6 +22,16 @@ internal sealed class SignInMessages : IDeskMessages
             "E-postadressa er stadfesta.",
             "Your e-mail address is confirmed."),
         new(
+            "innloggingsadresse",
+            "Nå kan du logge inn med e-post, også på andre enheter.",
+            "No kan du logge inn med e-post, òg på andre einingar.",
+            "You can now sign in by e-mail, also on other devices."),
+        new(
+            "innloggingsadresse-fjernet",
+            "Innloggingsadressen er fjernet.",
+            "Innloggingsadressa er fjerna.",
+            "The sign-in address is removed."),
+        new(
             "svarlenke-sendt",
             "Svaret er ikke sendt ennå. Du får en lenke på e-post. Åpne den her innen 15 minutter.",
             "Svaret er ikkje sendt enno. Du får ei lenke på e-post. Opne henne her innan 15 minutt.",
@@ -35,6 +45,26 @@ internal sealed class SignInMessages : IDeskMessages
 
     public ImmutableArray<DeskMessage> Refusals =>
     [
+        new(
+            "mail.address_public",
+            "Denne adressen står på den åpne siden deres. Bruk en annen, som bare du leser.",
+            "Denne adressa står på den opne sida dykkar. Bruk ei anna, som berre du les.",
+            "This address is on your public page. Use another one, which only you read."),
+        new(
+            "mail.address_taken",
+            "En kollega logger inn med denne adressen. Bruk en som bare du leser.",
+            "Ein kollega loggar inn med denne adressa. Bruk ei som berre du les.",
+            "A colleague signs in with this address. Use one that only you read."),
+        new(
+            "mail.address_unchanged",
+            "Du logger allerede inn med denne adressen.",
+            "Du loggar allereie inn med denne adressa.",
+            "You already sign in with this address."),
+        new(
+            "mail.daily_limit",
+            "Du har bedt om ti lenker det siste døgnet, så vi sender ikke flere nå.",
+            "Du har bede om ti lenker det siste døgnet, så vi sender ikkje fleire no.",
+            "You have asked for ten links in the last 24 hours, so we are sending no more for now."),
         new(
             "mail.link_unavailable",
             "Du kan ikke få lenke på e-post her. Logg inn på nytt i stedet.",

@@ -4,6 +4,7 @@ using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.SignInByMail;
 using NetworkBackend.Web.Desk.UnsavedTexts;
 using NetworkBackend.Web.Layout;
 
@@ -32,8 +33,11 @@ public sealed record ConfirmModel(string Wanted, bool HasPasskey)
     /// <summary>True if the caller has typed an answer to a joint text, which is kept.</summary>
     public bool HasAnswer { get; init; }
 
-    /// <summary>The confirmed address that a link can be sent to; null if no link would help.</summary>
+    /// <summary>The confirmed address for a link that only answers; null if no such link would help.</summary>
     public string? Address { get; init; }
+
+    /// <summary>The address that can get a sign-in link; null if there is none.</summary>
+    public string? SignInAddress { get; init; }
 }
 
 /// <summary>Sign-in, choice of organisation, and sign-out.</summary>
@@ -60,11 +64,17 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// </summary>
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
     {
-        var (code, wanted) = (it.Query["kode"].FirstOrDefault() ?? "", it.Query["til"].FirstOrDefault() ?? "");
+        var code = it.Query["kode"].FirstOrDefault() ?? "";
         var link = await LinkOf(code, cancellation);
-        return link is not { Works: false }
-            ? await renderer.Desk<SignInPage>(it.At, new SignInModel(code, wanted) { Link = link, IsWithinApp = DeviceNames.IsWithinApp(it.Device) })
-            : await IsSignedIn(it, link.Organisation, cancellation) ? DeskResponse.To(HomeOf(link.Organisation))
+        var wanted = link?.Page ?? it.Query["til"].FirstOrDefault() ?? "";
+        if (link is not { Works: false })
+        {
+            SignInModel model = new(code, wanted) { Link = link, IsWithinApp = DeviceNames.IsWithinApp(it.Device) };
+            return await renderer.Desk<SignInPage>(it.At, model);
+        }
+
+        return await CanSkip(it, link, cancellation)
+            ? DeskResponse.To(link.Page ?? HomeOf(link.Organisation))
             : await renderer.Desk<SignInPage>(it.At.With(Ended(it, link)), new SignInModel("", wanted));
     }
 
@@ -87,16 +97,29 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             return await Refused(it);
         }
 
+        var link = await LinkOf(code, cancellation);
+        if (link?.Page is { } page)
+        {
+            it = it.WithFields(("til", page));
+        }
+
         var session = await grains.ApiKey(id).SignIn(it.Command(), code, it.Made<KeyId>("key"), DeviceOf(it), cancellation);
-        return session.Succeeded || await LinkOf(code, cancellation) is not { } link ? await SignedIn(it, session, cancellation)
-            : await IsSignedIn(it, link.Organisation, cancellation) ? DeskResponse.To(WantedOf(it, link.Organisation) ?? HomeOf(link.Organisation))
+        if (session.Succeeded || link is null)
+        {
+            return await SignedIn(it, session, cancellation);
+        }
+
+        return await CanSkip(it, link, cancellation)
+            ? DeskResponse.To(WantedOf(it, link.Organisation) ?? HomeOf(link.Organisation))
             : await Refused(it, Ended(it, link));
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
     public async Task<DeskResponse> Confirm(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        ConfirmModel model = new(request.Path, HasPasskey: !(await passkeys.Of(request.By, cancellation)).IsEmpty);
+        var ownPasskeys = await passkeys.Of(request.By, cancellation);
+        var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
+        ConfirmModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
         if (page.Method == "GET")
         {
             return await renderer.Desk<ConfirmPage>(request.At, model);
@@ -189,15 +212,27 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     private async Task<SignInLinkTarget?> LinkOf(string code, CancellationToken cancellation) =>
         KeyId.In(code) is { } id ? (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value : null;
 
-    /// <summary>True if a session of this browser is for the organisation and still valid.</summary>
-    private async Task<bool> IsSignedIn(DeskRequest it, OrganisationId? organisation, CancellationToken cancellation) =>
-        it.Sessions.FirstOrDefault(session => session.Organisation == organisation) is { } session && KeyId.In(session.Key) is { } key
-            && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Succeeded;
+    /// <summary>True if this browser has what the link would give. People ask for a mailed link because their session is old.</summary>
+    private async Task<bool> CanSkip(DeskRequest request, SignInLinkTarget link, CancellationToken cancellation)
+    {
+        var session = request.Sessions.FirstOrDefault(it => it.Organisation == link.Organisation);
+        if (session is null || KeyId.In(session.Key) is not { } key)
+        {
+            return false;
+        }
+
+        var caller = await grains.ApiKey(key).Authenticate(session.Key, cancellation);
+        return caller.Succeeded && !(link.IsMailed && caller.Value.IsOldSession);
+    }
 
     private static string HomeOf(OrganisationId? organisation) => organisation is null ? DeskLinks.Operation : $"/desk/{organisation}";
 
-    private static string Ended(DeskRequest it, SignInLinkTarget link) =>
-        link.Organisation is { } organisation ? it.At.Words.EndedLinkTo(it.At.Site.NameOf(organisation)) : it.At.Words.LinkEnded;
+    private static string Ended(DeskRequest it, SignInLinkTarget link) => link switch
+    {
+        { IsMailed: true } => it.At.Words.MailedLinkEnded,
+        { Organisation: { } organisation } => it.At.Words.EndedLinkTo(it.At.Site.NameOf(organisation)),
+        _ => it.At.Words.LinkEnded,
+    };
 
     private async Task<DeskResponse> Refused(DeskRequest it, string? reason = null, string? removedPasskey = null) =>
         (await renderer.Desk<SignInPage>(it.At.With(reason ?? it.At.Words.LinkEnded), new SignInModel("", it.Text("til")) { RemovedPasskey = removedPasskey }))

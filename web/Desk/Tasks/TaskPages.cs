@@ -3,14 +3,13 @@ using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
-using NetworkBackend.Keys;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.OpenDoors;
 using NetworkBackend.Updates;
 using NetworkBackend.Waiting;
+using NetworkBackend.Web.Desk.Account;
 using NetworkBackend.Web.Desk.Layout;
-using NetworkBackend.Web.Desk.SignIn;
 using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Tasks;
@@ -18,9 +17,11 @@ namespace NetworkBackend.Web.Desk.Tasks;
 /// <summary>The model of the task list.</summary>
 /// <param name="Tasks">The tasks, in the <see cref="TaskOrder"/>.</param>
 /// <param name="Unseen">The names of tasks that are new to the caller.</param>
-/// <param name="OffersPasskey">True after a sign-in with a link on a device without a passkey, and for a leader who has none at all.</param>
-public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> Unseen, bool OffersPasskey)
+public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> Unseen)
 {
+    /// <summary>How the caller can sign in next time; null if the tasks were refused.</summary>
+    public NextSignIn? NextSignIn { get; init; }
+
     /// <summary>What other centres answered about the organisation's own updates, as far as nobody has read it.</summary>
     public ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>> Answers { get; init; } =
         ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>.Empty;
@@ -31,7 +32,7 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     /// <summary>True for a centre, and for a member with a network in which it may post.</summary>
     public bool MayPostNews { get; init; }
 
-    /// <summary>The key of the success message, which tells a sign-in on a shared machine from others.</summary>
+    /// <summary>The key of the success message, which says what the caller has just done.</summary>
     public string? Done { get; init; }
 
     /// <summary>A link to what the organisation has just said yes to; null for none.</summary>
@@ -87,20 +88,18 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var tasks = await grains.WaitingQueries.List(it.By, it.Organisation, null, int.MaxValue, cancellation);
         if (!tasks.Succeeded)
         {
-            return await renderer.Desk<TasksPage>(it.At.With(tasks.Refusal), new TaskListModel([], [], false));
+            return await renderer.Desk<TasksPage>(it.At.With(tasks.Refusal), new TaskListModel([], []));
         }
 
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
         var networks = await Networks(it, cancellation);
         var unseen = await grains.Attention.See(it.By, it.Organisation, [.. shown.Select(task => task.Name)], cancellation);
-        var passkeys = (await grains.KeyQueries.Sessions(it.By, cancellation)).RemoveAll(key => key.Request.Purpose != KeyPurpose.Passkey);
-        var isNewDevice = it.Query[DeskResponse.DoneParameter] == "innlogget" && passkeys.All(key => key.Request.Label != DeviceNames.Of(it.Device));
-        var offersPasskey = it.By.Person is not null && (isNewDevice || (it.By.Role == Role.Leader && passkeys.IsEmpty));
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
-        return await renderer.Desk<TasksPage>(it.At, new TaskListModel(shown, unseen, offersPasskey)
+        return await renderer.Desk<TasksPage>(it.At, new TaskListModel(shown, unseen)
         {
             Mail = mail,
+            NextSignIn = await NextSignIn.Of(it, grains, cancellation),
             Answers = await Answers(it, shown, cancellation), Offerings = await Offerings(it, shown, cancellation),
             Further = tasks.Value.Length - shown.Length,
             Networks = networks,

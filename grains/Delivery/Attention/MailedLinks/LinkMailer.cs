@@ -24,6 +24,12 @@ internal sealed class LinkMailer(StaffMailboxes mailboxes, IMailSender post, Tim
         Phrases say = new(mailbox.Language);
         var subject = SubjectOf(link.Target.Purpose, say);
         var url = $"{post.Site}/desk/{organisation}/bekreft?kode={mailboxes.CodeOf(link)}";
+        return new(new($"{mail.Recipient}/{Type}/{link.Salt}", address, subject, TextOf(subject, url, say)), []);
+    }
+
+    /// <summary>The text for a link that works only in the session that asked for it.</summary>
+    public static string TextOf(string subject, string url, Phrases say)
+    {
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
@@ -32,8 +38,7 @@ internal sealed class LinkMailer(StaffMailboxes mailboxes, IMailSender post, Tim
             "Har du ikke bedt om den? Da skal du ikke sende den videre til noen.",
             "Har du ikkje bede om henne? Då skal du ikkje sende henne vidare til nokon.",
             "If you did not ask for it, do not pass it on to anybody."];
-        var text = $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
-        return new(new($"{mail.Recipient}/{Type}/{link.Salt}", address, subject, text), []);
+        return $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
     }
 
     private static string SubjectOf(MailedLinkPurpose purpose, Phrases say) => purpose switch

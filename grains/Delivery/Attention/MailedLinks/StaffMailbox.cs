@@ -12,7 +12,7 @@ namespace NetworkBackend.Attention.MailedLinks;
 internal sealed record MailedLink(MailedLinkTarget Target, KeyId Session, string Salt, DateTimeOffset Sent)
 {
     /// <summary>The time to use it, and then the time to answer.</summary>
-    private static readonly TimeSpan lifetime = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
 
     public DateTimeOffset? Used { get; init; }
 
@@ -25,13 +25,13 @@ internal sealed record MailedLink(MailedLinkTarget Target, KeyId Session, string
         Target.Purpose == MailedLinkPurpose.Answer && Session == by.Key && Used is { } used && IsRecent(used, now);
 
     /// <summary>A time far ahead was set by a wrong clock.</summary>
-    private static bool IsRecent(DateTimeOffset time, DateTimeOffset now) => (now - time).Duration() < lifetime;
+    public static bool IsRecent(DateTimeOffset time, DateTimeOffset now) => (now - time).Duration() < Lifetime;
 }
 
 /// <summary>A person's e-mail address at one organisation, and the last link that was sent to it.</summary>
 internal sealed record StaffMailbox(string? Address, string Language, bool IsConfirmed, MailedLink? Link)
 {
-    private static readonly TimeSpan resendInterval = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan ResendInterval = TimeSpan.FromMinutes(1);
 
     public static StaffMailbox None { get; } = new(Address: null, Language: "", IsConfirmed: false, Link: null);
 
@@ -77,7 +77,7 @@ internal sealed record StaffMailbox(string? Address, string Language, bool IsCon
     private static bool IsRepetition(MailedLink earlier, MailedLink link) =>
         earlier.Session == link.Session
         && earlier.Target.Purpose == link.Target.Purpose
-        && (link.Sent - earlier.Sent).Duration() < resendInterval;
+        && (link.Sent - earlier.Sent).Duration() < ResendInterval;
 
     private Refusal? Check(Caller by, MailedLinkPurpose purpose) => purpose switch
     {

@@ -22,6 +22,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     public JumpingClock Clock { get; } = new();
 
+    /// <summary>Applies from the next start.</summary>
+    public bool NoMailSignIn { get; set; }
+
     public RunningGateway Gateway => run!;
 
     public string Log => File.ReadAllText(Path.Combine(database.Folder, DataFiles.Erased));
@@ -149,7 +152,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     private Task Begin(bool isRestored)
     {
-        run = new(database, Clock, isRestored);
+        run = new(database, Clock, isRestored, NoMailSignIn);
         return run.InitializeAsync();
     }
 
@@ -162,11 +165,12 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         }
     }
 
-    private sealed class Run(FreshDatabase database, TimeProvider clock, bool isRestored) : RunningGateway
+    private sealed class Run(FreshDatabase database, TimeProvider clock, bool isRestored, bool noMailSignIn) : RunningGateway
     {
         protected override SiloSettings Settings(SiloSettings usual) => usual with
         {
             DataFolder = database.Folder, Database = database.Options.Database, JournalKey = database.Options.JournalKey, Restored = isRestored,
+            NoMailSignIn = noMailSignIn,
         };
 
         protected override void Add(IServiceCollection services) => services.AddSingleton(clock).AddSingleton(ClockLimits.Usual);

@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using NetworkBackend.Attention.MailedLinks;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Attention.SignInByMail;
+
+/// <summary>Decides what a request for a sign-in link changes in the mailboxes that have one address.</summary>
+/// <param name="Page">The path that the person wants to open.</param>
+/// <param name="IsFromSession">Such requests have their own limit, so that a stranger cannot use it up.</param>
+/// <param name="At">The current time.</param>
+internal sealed record LinkRequest(string? Page, bool IsFromSession, DateTimeOffset At)
+{
+    private const int MailsPerDay = 10;
+    private const int LongestPage = 500;
+
+    private static readonly TimeSpan day = TimeSpan.FromHours(24);
+
+    /// <summary>Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.</summary>
+    public Outcome<ImmutableArray<SignInMailbox>> Decide(ImmutableArray<SignInMailbox> mailboxes, ImmutableArray<KeyId> newKeys)
+    {
+        if (mailboxes.IsEmpty)
+        {
+            return MailedLinkRefusals.Unavailable;
+        }
+
+        var linked = mailboxes.Zip(newKeys, WithLink).ToImmutableArray();
+        var newLink = linked.Select(it => it.Link!).FirstOrDefault(it => newKeys.Contains(it.Key));
+        if (newLink is null)
+        {
+            return linked;
+        }
+
+        var mails = mailboxes.SelectMany(it => it.Mails).Distinct();
+        var recent = mails.Where(it => (At - it.At).Duration() < day).ToImmutableArray();
+        if (recent.Count(it => it.IsFromSession == IsFromSession) >= MailsPerDay)
+        {
+            return SignInMailRefusals.DailyLimit;
+        }
+
+        var counted = recent.Add(new(newLink.Key, At, IsFromSession));
+        return linked.Select(it => it with { Mails = counted }).ToImmutableArray();
+    }
+
+    private SignInMailbox WithLink(SignInMailbox mailbox, KeyId newKey)
+    {
+        var link = mailbox.Link?.Works(At) == true ? mailbox.Link : new(newKey, At);
+        var page = IsPageOf(mailbox.Organisation) ? Page : link.Page;
+        return mailbox with { Link = link with { Page = page } };
+    }
+
+    /// <summary>Anybody can send a page, so only a plain path counts: no query, and no dots that lead upwards.</summary>
+    private bool IsPageOf(OrganisationId organisation) =>
+        Page is { Length: <= LongestPage }
+        && $"{Page}/".StartsWith($"/desk/{organisation}/", StringComparison.Ordinal)
+        && Page.All(it => char.IsAsciiLetterOrDigit(it) || it is '/' or '-' or '_' or '.')
+        && !Page.Contains("..", StringComparison.Ordinal);
+}

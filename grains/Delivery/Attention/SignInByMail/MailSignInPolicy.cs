@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using NetworkBackend.Members;
+using NetworkBackend.Persons;
+
+namespace NetworkBackend.Attention.SignInByMail;
+
+/// <summary>Says whether the installation mails sign-in links, and which addresses get them.</summary>
+internal sealed partial class MailSignInPolicy(
+    MailSignInOption option, IMailSender post, SignInMailboxes mailboxes, IGrainFactory grains) : ISingleton
+{
+    public bool IsOffered => post.IsOpen && option.IsOn;
+
+    /// <summary>The addresses on an organisation's public page. A member has them in a free text.</summary>
+    public async Task<ImmutableArray<string>> PublishedBy(OrganisationId organisation, CancellationToken cancellation)
+    {
+        var centre = await grains.Centre(organisation).Get(cancellation);
+        if (centre.Succeeded)
+        {
+            return AddressesIn(centre.Value.Profile.Contact?.Email);
+        }
+
+        var member = await grains.Member(organisation).Get(cancellation);
+        return AddressesIn(member.Value?.Profile.RecoveryContacts);
+    }
+
+    /// <summary>The confirmed mailboxes with an address, except where the organisation has published it since.</summary>
+    public async Task<ImmutableArray<SignInMailbox>> Recipients(string address, CancellationToken cancellation)
+    {
+        List<SignInMailbox> recipients = [];
+        foreach (var mailbox in IsOffered ? await mailboxes.ConfirmedWith(address, cancellation) : [])
+        {
+            if (!mailbox.SharesMailboxWith(await PublishedBy(mailbox.Organisation, cancellation)))
+            {
+                recipients.Add(mailbox);
+            }
+        }
+
+        return [.. recipients];
+    }
+
+    private static ImmutableArray<string> AddressesIn(string? text) => [.. Address().Matches(text ?? "").Select(it => it.Value)];
+
+    [GeneratedRegex(@"[\w.+&'-]{1,64}@[\w.-]+", RegexOptions.CultureInvariant)]
+    private static partial Regex Address();
+}

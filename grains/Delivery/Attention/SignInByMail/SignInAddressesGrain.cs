@@ -1,0 +1,143 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using NetworkBackend.Attention.MailedLinks;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
+using Orleans.Concurrency;
+
+namespace NetworkBackend.Attention.SignInByMail;
+
+[GrainType("sign-in-addresses"), StatelessWorker, Reentrant]
+internal sealed class SignInAddressesGrain(
+    SignInMailboxes mailboxes, MailSignInPolicy policy, IKeySecrets secrets, TimeProvider clock) : Grain, ISignInAddresses
+{
+    private const int IdLength = 24;
+
+    public async Task<Outcome<string>> Propose(Caller by, NewSignInAddress proposed, CancellationToken cancellation)
+    {
+        var session = await SessionOf(by, cancellation);
+        if (session is null || by is not { Person: { } person, Organisation: { } organisation })
+        {
+            return MailedLinkRefusals.Unavailable;
+        }
+
+        SignInAddressId id = new($"adr-{RandomNumberGenerator.GetHexString(IdLength, lowercase: true)}");
+        SignInMailbox pending = new(id, person, organisation, SignInMailbox.Normalised(proposed.Address))
+        {
+            Language = proposed.Language, Session = session.Id, At = clock.Now(),
+        };
+        if (await Check(by, pending, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var earlier = await OwnMailboxes(by, cancellation);
+        if (!earlier.Any(pending.Repeats) && !await mailboxes.TryPropose(pending, cancellation))
+        {
+            return MailedLinkRefusals.Unavailable;
+        }
+
+        await GrainFactory.Mailer.LookNow(cancellation);
+        return pending.Address;
+    }
+
+    public async Task<Outcome<string>> Confirm(Command command, string code, CancellationToken cancellation)
+    {
+        var found = await Find(command.By, code, cancellation);
+        if (!found.Succeeded)
+        {
+            return found.Refusal;
+        }
+
+        var mailbox = found.Value;
+        if (mailbox.IsConfirmed && mailbox.Session == command.By.Key)
+        {
+            return mailbox.Address;
+        }
+
+        if (await Check(command.By, mailbox, cancellation) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var confirmed = await GrainFactory.Person(mailbox.Person).ConfirmSignInAddress(command, mailbox.Id, cancellation);
+        await GrainFactory.Mailer.LookNow(cancellation);
+        return confirmed.Select(_ => mailbox.Address);
+    }
+
+    public async Task<Outcome<string>> Pending(Caller by, string code, CancellationToken cancellation)
+    {
+        var found = await Find(by, code, cancellation);
+        if (!found.Succeeded)
+        {
+            return found.Refusal;
+        }
+
+        return await Check(by, found.Value, cancellation) is { } refusal ? refusal : found.Value.Address;
+    }
+
+    public async Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation)
+    {
+        var session = await SessionOf(by, cancellation);
+        var own = await OwnMailboxes(by, cancellation);
+        var current = own.FirstOrDefault(it => it.IsConfirmed);
+        var published = current is null ? [] : await policy.PublishedBy(current.Organisation, cancellation);
+        return new(
+            IsOffered: policy.IsOffered && session?.Request is { Person: not null, Organisation: not null },
+            Current: current?.View(published),
+            Pending: own.FirstOrDefault(it => it.AwaitsConfirmation(clock.Now()))?.Address,
+            RecentUntil: session?.Issued + ApiKey.RecentSession);
+    }
+
+    public async Task<ImmutableArray<SignInAddressView>> List(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    {
+        if (!by.MayReadFor(organisation))
+        {
+            return [];
+        }
+
+        var all = await mailboxes.Of(organisation, cancellation);
+        var published = await policy.PublishedBy(organisation, cancellation);
+        return [.. all.Where(it => it.IsConfirmed).Select(it => it.View(published))];
+    }
+
+    /// <summary>Null for other keys. They never count as old, so they say nothing about a recent sign-in.</summary>
+    private async Task<KeyView?> SessionOf(Caller by, CancellationToken cancellation)
+    {
+        var current = by.Key is { } key ? await GrainFactory.ApiKey(key).Current(by, cancellation) : null;
+        return current?.Value is { Request.Purpose: KeyPurpose.Session } session ? session : null;
+    }
+
+    private async Task<ImmutableArray<SignInMailbox>> OwnMailboxes(Caller by, CancellationToken cancellation)
+    {
+        var all = by.Organisation is { } organisation ? await mailboxes.Of(organisation, cancellation) : [];
+        return all.RemoveAll(it => it.Person != by.Person);
+    }
+
+    private async Task<Outcome<SignInMailbox>> Find(Caller by, string code, CancellationToken cancellation)
+    {
+        if (by.Organisation is null)
+        {
+            return MailedLinkRefusals.OtherSession;
+        }
+
+        var own = await OwnMailboxes(by, cancellation);
+        return own.FirstOrDefault(it => secrets.IsCodeFor(it, code)) is { } mailbox ? mailbox : MailedLinkRefusals.Ended;
+    }
+
+    private async Task<Refusal?> Check(Caller by, SignInMailbox pending, CancellationToken cancellation)
+    {
+        if (!policy.IsOffered)
+        {
+            return MailedLinkRefusals.Unavailable;
+        }
+
+        var ofOrganisation = await mailboxes.Of(pending.Organisation, cancellation);
+        var published = await policy.PublishedBy(pending.Organisation, cancellation);
+        return pending.Check(by, ofOrganisation, published, clock.Now());
+    }
+}

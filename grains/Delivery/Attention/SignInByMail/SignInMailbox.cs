@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using NetworkBackend.Attention.MailedLinks;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+
+namespace NetworkBackend.Attention.SignInByMail;
+
+internal enum SignInAddressState
+{
+    Pending,
+    Confirmed,
+
+    /// <summary>It signs nobody in, and is kept only until it has been told so.</summary>
+    Replaced,
+}
+
+/// <summary>The last sign-in link of an address. Its key is issued when the e-mail is written.</summary>
+/// <param name="Key">The id of that key.</param>
+/// <param name="Requested">When its 15 minutes began.</param>
+/// <param name="Page">The path to open after the sign-in.</param>
+/// <param name="IsSpent">True if the key was used or revoked.</param>
+internal sealed record RequestedLink(KeyId Key, DateTimeOffset Requested, string? Page = null, bool IsSpent = false)
+{
+    public bool Works(DateTimeOffset now) => !IsSpent && MailedLink.IsRecent(Requested, now);
+}
+
+/// <summary>An e-mail with sign-in links, which counts towards a daily limit.</summary>
+/// <param name="Link">A link that was new in it. This tells apart e-mails of the same instant.</param>
+/// <param name="At">When it was requested.</param>
+/// <param name="IsFromSession">True if a session of the address's owner requested it.</param>
+internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
+
+/// <summary>A person's sign-in address at one organisation, and what was mailed to it.</summary>
+internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, OrganisationId Organisation, string Address)
+{
+    public SignInAddressState State { get; init; }
+
+    public required string Language { get; init; }
+
+    /// <summary>The session that proposed the address.</summary>
+    public required KeyId Session { get; init; }
+
+    /// <summary>When the address was proposed, and later when it was confirmed.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    public RequestedLink? Link { get; init; }
+
+    public ImmutableArray<CountedMail> Mails { get; init; } = [];
+
+    public bool IsConfirmed => State == SignInAddressState.Confirmed;
+
+    public static string Normalised(string address) => EmailAddress.Clean(address).ToLowerInvariant();
+
+    public bool AwaitsConfirmation(DateTimeOffset now) => State == SignInAddressState.Pending && MailedLink.IsRecent(At, now);
+
+    public bool Repeats(SignInMailbox earlier) =>
+        earlier.State == SignInAddressState.Pending
+        && earlier.Session == Session
+        && earlier.Address == Address
+        && (At - earlier.At).Duration() < StaffMailbox.ResendInterval;
+
+    /// <summary>True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.</summary>
+    public bool SharesMailboxWith(IEnumerable<string> addresses) => addresses.Any(it => WithoutTag(it) == WithoutTag(Address));
+
+    /// <summary>Why the caller cannot have this pending address. Checked when it is proposed, and again when it is confirmed.</summary>
+    public Refusal? Check(Caller by, IEnumerable<SignInMailbox> ofOrganisation, IEnumerable<string> published, DateTimeOffset now)
+    {
+        var confirmed = ofOrganisation.Where(it => it.IsConfirmed).ToArray();
+        var own = confirmed.FirstOrDefault(it => it.Person == Person);
+        var ofColleagues = confirmed.Where(it => it.Person != Person).Select(it => it.Address);
+        return by switch
+        {
+            _ when !AwaitsConfirmation(now) => MailedLinkRefusals.Ended,
+            _ when by.Key != Session => MailedLinkRefusals.OtherSession,
+            { IsOldSession: true } => MailedLinkRefusals.OldSession,
+            _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
+            _ when SharesMailboxWith(published) => SignInMailRefusals.PublicAddress,
+            _ when SharesMailboxWith(ofColleagues) => SignInMailRefusals.ColleaguesAddress,
+            _ when own?.Address == Address => SignInMailRefusals.Unchanged,
+            _ => null,
+        };
+    }
+
+    public SignInAddressView View(IEnumerable<string> published) => new(Person, Address, At, IsPublic: SharesMailboxWith(published));
+
+    private static string WithoutTag(string address)
+    {
+        var parts = Normalised(address).Split('@');
+        return $"{parts[0].Split('+')[0]}@{parts[^1]}";
+    }
+}
+
+/// <summary>The refusals for signing in by e-mail. Their codes are public and never change.</summary>
+internal static class SignInMailRefusals
+{
+    public static Refusal PublicAddress { get; } = new(
+        RefusalKind.Invalid, "mail.address_public",
+        "The organisation publishes this address, so others may read its mail. Give an address that only you read.");
+
+    public static Refusal ColleaguesAddress { get; } = new(
+        RefusalKind.Conflict, "mail.address_taken", "A colleague signs in with this address. Give an address that only you read.");
+
+    public static Refusal Unchanged { get; } = new(
+        RefusalKind.Conflict, "mail.address_unchanged", "You sign in with this address already. Give another one to replace it.");
+
+    public static Refusal DailyLimit { get; } = new(
+        RefusalKind.Conflict, "mail.daily_limit",
+        "The address has had ten sign-in e-mails within 24 hours. Use a passkey, or ask a leader for a sign-in link.");
+}

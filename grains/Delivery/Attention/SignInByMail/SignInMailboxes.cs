@@ -1,0 +1,117 @@
+using System.Collections.Immutable;
+using NetworkBackend.Attention.MailedLinks;
+using NetworkBackend.Keys;
+using NetworkBackend.Members;
+using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Attention.SignInByMail;
+
+/// <summary>Reads sign-in addresses, and stores what has no event: pending addresses, and requests for links.</summary>
+internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, TimeProvider clock) : ISingleton
+{
+    private const string Changed = "mail.link_changed";
+
+    private const string Select = """
+        SELECT s.id, s.person, s.organisation, s.address, s.state, s.session, s.at, s.link, s.link_requested, s.link_page, s.mails,
+          COALESCE(k.revoked, k.retires) AS link_spent,
+          COALESCE((SELECT MIN(a.language) FROM attention a WHERE a.person = s.person AND a.language <> ''), s.language) AS language
+        FROM sign_in_address s LEFT JOIN key_row k ON k.id = s.link
+        """;
+
+    /// <summary>Forgets the requests in a backup, because their links may have been used since.</summary>
+    public static ImmutableArray<Statement> AfterRestore { get; } =
+    [
+        Statement.Of($"DELETE FROM sign_in_address WHERE state = 'pending'"),
+        Statement.Of($"UPDATE sign_in_address SET link = NULL, link_requested = NULL, link_page = NULL"),
+    ];
+
+    public async Task<SignInMailbox?> Find(SignInAddressId id, CancellationToken cancellation) =>
+        (await Read("s.id = @p0", [id.Value], cancellation)).SingleOrDefault();
+
+    public Task<ImmutableArray<SignInMailbox>> Of(OrganisationId organisation, CancellationToken cancellation) =>
+        Read("s.organisation = @p0", [organisation.Value], cancellation);
+
+    public Task<ImmutableArray<SignInMailbox>> ConfirmedWith(string address, CancellationToken cancellation) =>
+        Read("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.Normalised(address)], cancellation);
+
+    /// <summary>Replaces the person's pending address, and queues its e-mail. False if their role has just ended.</summary>
+    public Task<bool> TryPropose(SignInMailbox pending, CancellationToken cancellation)
+    {
+        var person = pending.Person.Value;
+        var organisation = pending.Organisation.Value;
+        var withdraw = Statement.Of(
+            $"DELETE FROM sign_in_address WHERE organisation = {organisation} AND person = {person} AND state = 'pending'");
+        var insert = Statement.Of(
+            $"""
+            INSERT INTO sign_in_address (id, person, organisation, address, state, language, session, at)
+            SELECT {pending.Id.Value}, person, organisation, {pending.Address}, 'pending', {pending.Language}, {pending.Session.Value}, {pending.At}
+            FROM authority_row WHERE organisation = {organisation} AND person = {person}
+            """,
+            Changed);
+        var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.At);
+        return store.TryWrite([withdraw with { Erases = true }, insert, mail], pending.At, cancellation);
+    }
+
+    /// <summary>Stores the links of one address, and queues one e-mail if any is new. False if another request came first.</summary>
+    public async Task<bool> TryReplace(
+        ImmutableArray<SignInMailbox> before, ImmutableArray<SignInMailbox> after, CancellationToken cancellation)
+    {
+        var links = before.Zip(after, (earlier, later) => (Before: earlier.Link, After: later.Link)).ToArray();
+        if (links.All(it => it.Before == it.After))
+        {
+            return true;
+        }
+
+        var rows = before.Zip(after, Update).ToImmutableArray();
+        if (links.Any(it => it.Before?.Key != it.After?.Key))
+        {
+            rows = rows.Add(MailQueue.Add(after[0].Id.Value, SignInMailer.Links, clock.Now()));
+        }
+
+        return await store.TryWrite(rows, clock.Now(), cancellation);
+    }
+
+    /// <summary>Queues the warning for each replaced address, and erases the addresses that were not confirmed in time.</summary>
+    public async Task Sweep(CancellationToken cancellation)
+    {
+        const string Due = """
+            (s.state = 'pending' AND s.at < @p0)
+              OR (s.state = 'replaced' AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = s.id AND m.type = @p1))
+            """;
+        var now = clock.Now();
+        foreach (var mailbox in await Read(Due, [now - MailedLink.Lifetime, SignInMailer.Replacement], cancellation))
+        {
+            var step = mailbox.State == SignInAddressState.Replaced
+                ? MailQueue.Add(mailbox.Id.Value, SignInMailer.Replacement, now)
+                : Statement.Of($"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'") with { Erases = true };
+            await store.Write([step], now, cancellation);
+        }
+    }
+
+    private Task<ImmutableArray<SignInMailbox>> Read(string condition, ImmutableArray<object?> values, CancellationToken cancellation) =>
+        readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), View, cancellation);
+
+    private static Statement Update(SignInMailbox before, SignInMailbox after) => Statement.Of(
+        $"""
+        UPDATE sign_in_address SET link = {after.Link!.Key.Value}, link_requested = {after.Link.Requested},
+          link_page = {after.Link.Page}, mails = {JournalJson.Write(after.Mails)}
+        WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.Link?.Key.Value ?? ""}
+        """,
+        Changed);
+
+    private static SignInMailbox View(IRow row) =>
+        new(new(row.Text("id")), new(row.Text("person")), new(row.Text("organisation")), row.Text("address"))
+        {
+            State = Enum.Parse<SignInAddressState>(row.Text("state"), ignoreCase: true),
+            Language = row.Text("language"),
+            Session = new(row.Text("session")),
+            At = row.Time("at"),
+            Link = LinkIn(row),
+            Mails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
+        };
+
+    private static RequestedLink? LinkIn(IRow row) => row.IdOrNull<KeyId>("link") is { } key
+        ? new(key, row.Time("link_requested"), row.TextOrNull("link_page"), IsSpent: row.TimeOrNull("link_spent") is not null)
+        : null;
+}

@@ -1,0 +1,150 @@
+using NetworkBackend.Tests.Desk;
+
+namespace NetworkBackend.Tests.Attention;
+
+/// <summary>One test for each wrong way to a desk by e-mail. <see cref="RestartingWithSignInAddresses"/> has those after a restore.</summary>
+[Collection("ageing sessions")]
+public class RefusingWrongWaysIn(AgeingSessions gateway)
+{
+    [Fact]
+    public async Task an_old_session_can_neither_set_nor_confirm_an_address()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        gateway.Clock.Now += TimeSpan.FromHours(12) - TimeSpan.FromMinutes(1);
+        await kari.Propose(kari.Inbox.Address);
+        var link = await kari.Inbox.NextLink();
+        gateway.Clock.Now += TimeSpan.FromMinutes(2);
+
+        await kari.Phone.Press("Bruk e-post", ("innloggingsadresse", "finner@example.org"));
+        Assert.Equal(401, kari.Phone.Status);
+        await StaffMember.Confirm(kari.Phone, link);
+
+        Assert.Contains("Logg inn på nytt", kari.Phone.Text, StringComparison.Ordinal);
+        Assert.Empty(await kari.Inbox.RequestLinks());
+    }
+
+    [Fact]
+    public async Task a_mistyped_address_gives_its_reader_nothing()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        using var otherSession = await StaffMember.SignedIn(gateway, kari.Centre, person: kari.Person);
+        Inbox stranger = new(gateway, $"x{kari.Inbox.Address}");
+        await kari.Propose(stranger.Address);
+        var link = await stranger.NextLink();
+
+        await StaffMember.Confirm(kari.Computer, link);
+        await StaffMember.Confirm(kari.Phone, $"{link}x");
+        await StaffMember.Confirm(otherSession.Phone, link);
+
+        Assert.Contains("bare i nettleseren der du ba om den", otherSession.Phone.Text, StringComparison.Ordinal);
+        Assert.False(await kari.Opens(link));
+        Assert.Empty(await stranger.RequestLinks());
+    }
+
+    [Fact]
+    public async Task an_address_that_was_confirmed_for_answers_gets_no_sign_in_link()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        await kari.Phone.Follow("Meg");
+        await kari.Phone.Press("Bekreft adressen", ("epost", kari.Inbox.Address));
+        await kari.Phone.Open(await kari.Inbox.NextLink());
+        await kari.Phone.Press("Ja, det er meg");
+
+        Assert.Contains("E-postadressen er bekreftet", kari.Phone.Text, StringComparison.Ordinal);
+        Assert.Empty(await kari.Inbox.RequestLinks());
+    }
+
+    [Fact]
+    public async Task a_former_employees_address_and_link_stay_ended_when_the_role_returns()
+    {
+        using var kari = await StaffMember.WithAddress(gateway, role: "editor");
+        var link = await kari.Link();
+        var role = $"/v1/centres/{kari.Centre}/staff/{kari.Person}";
+
+        (await gateway.Operator.Send("DELETE", role, null)).IsStatus(204);
+        Assert.False(await kari.Opens(link));
+        (await gateway.Operator.Put(role, new { role = "editor" })).IsStatus(200);
+
+        Assert.False(await kari.Opens(link));
+        gateway.Clock.Now += TimeSpan.FromMinutes(15);
+        Assert.Empty(await kari.Inbox.RequestLinks());
+    }
+
+    [Fact]
+    public async Task another_centres_leader_with_a_link_for_the_same_person_reaches_only_that_centre()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        using var impostor = await StaffMember.SignedIn(gateway, person: kari.Person);
+        await impostor.SetAddress(impostor.Inbox);
+
+        await StaffMember.Use(impostor.Computer, await impostor.Link());
+
+        Assert.True(await impostor.IsSignedIn(impostor.Computer));
+        Assert.False(await kari.IsSignedIn(impostor.Computer));
+        await impostor.RevokeAddress(impostor.Phone);
+        Assert.True(await kari.Opens(await kari.Link()));
+    }
+
+    [Fact]
+    public async Task a_mail_scanner_gets_no_session_and_leaves_the_link_working()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        var link = await kari.Link();
+
+        await kari.Computer.Send(new(HttpMethod.Head, link));
+        await kari.Computer.Open(link);
+
+        Assert.False(await kari.IsSignedIn(kari.Computer));
+        Assert.True(await kari.Opens(link));
+    }
+
+    [Fact]
+    public async Task a_used_link_and_one_of_15_minutes_ago_are_refused()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        var used = await kari.Link();
+        gateway.Clock.Now += TimeSpan.FromMinutes(14);
+        Assert.True(await kari.Opens(used));
+        Assert.False(await kari.Opens(used));
+
+        var expired = await kari.Link();
+        gateway.Clock.Now += TimeSpan.FromMinutes(15);
+
+        Assert.False(await kari.Opens(expired));
+    }
+
+    [Theory, InlineData("https://other.example/desk/"), InlineData("//other.example")]
+    public async Task a_return_address_on_another_site_leads_to_the_first_page(string page)
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        await kari.Computer.Open("/logg-inn");
+        await kari.Computer.Press("Send meg en lenke", ("innloggingsadresse", kari.Inbox.Address), ("til", page));
+        using FormUrlEncodedContent form = new([new("kode", await kari.Inbox.NextLink()), new("til", page)]);
+
+        // This client follows no redirect.
+        using var response = await gateway.Public.Http.PostAsync("/logg-inn", form);
+
+        Assert.Equal($"{kari.Home}?gjort=innlogget", response.Headers.Location?.OriginalString);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task a_revoked_address_ends_its_links_and_sessions_but_no_others(bool byLeader)
+    {
+        using var kari = await StaffMember.WithAddress(gateway, role: "reader");
+        using var leader = await StaffMember.SignedIn(gateway, kari.Centre);
+        await StaffMember.Use(kari.Computer, await kari.Link());
+        var unused = await kari.Link();
+        var browser = byLeader ? leader.Phone : kari.Computer;
+
+        await browser.Follow(byLeader ? "Kolleger" : "Meg");
+        await browser.Press("Fjern innloggingsadressen");
+
+        Assert.Contains("Innloggingsadressen er fjernet", browser.Text, StringComparison.Ordinal);
+        Assert.Empty(await kari.Inbox.RequestLinks());
+        await kari.SetAddress(kari.Inbox);
+        Assert.False(await kari.Opens(unused));
+        Assert.False(await kari.IsSignedIn(kari.Computer));
+        await kari.Phone.Follow("Meg");
+        Assert.DoesNotContain("Logg ut der", kari.Phone.Text, StringComparison.Ordinal);
+    }
+}

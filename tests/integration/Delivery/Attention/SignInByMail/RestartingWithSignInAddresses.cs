@@ -1,0 +1,77 @@
+using NetworkBackend.Requests;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Restores;
+using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Attention;
+
+[Trait("Size", "rest")]
+public class RestartingWithSignInAddresses
+{
+    [Theory, OnDatabases]
+    public async Task ended_addresses_stay_ended_after_a_restore_and_others_work(DatabaseKind kind)
+    {
+        await using var server = await RestartedServer.Start(kind);
+        using var kept = await StaffMember.WithAddress(server.Gateway);
+        using var revoked = await StaffMember.WithAddress(server.Gateway, kept.Centre);
+        using var replaced = await StaffMember.WithAddress(server.Gateway, kept.Centre);
+        using var removed = await StaffMember.WithAddress(server.Gateway, kept.Centre);
+        using var erased = await StaffMember.WithAddress(server.Gateway, kept.Centre);
+        await StaffMember.Use(revoked.Computer, await revoked.Link());
+        var unused = await revoked.Link();
+        await server.BackUp();
+        using var revoking = Reconnect(server, revoked.Computer);
+        await revoked.RevokeAddress(revoking);
+        using var replacing = Reconnect(server, replaced.Phone);
+        await replaced.SetAddress(new(server.Gateway, "ny@example.org"), replacing);
+        await server.Do("DELETE", $"/v1/centres/{kept.Centre}/staff/{removed.Person}");
+        await server.Do("DELETE", $"/v1/persons/{erased.Person}");
+        Assert.Empty(await EveryTable.With(server.Service<IDatabase>(), removed.Inbox.Address, erased.Inbox.Address));
+
+        await server.Restore();
+
+        foreach (var ended in new[] { revoked, replaced, removed, erased })
+        {
+            Assert.Empty(await new Inbox(server.Gateway, ended.Inbox.Address).RequestLinks());
+            Assert.Empty(await EveryTable.With(server.Service<IDatabase>(), ended.Inbox.Address));
+        }
+
+        using var session = Reconnect(server, revoked.Computer);
+        Assert.False(await revoked.IsSignedIn(session));
+        Assert.False(await revoked.Opens(unused, server.Gateway));
+        var links = await new Inbox(server.Gateway, kept.Inbox.Address).RequestLinks();
+        Assert.True(await kept.Opens(links.Single(), server.Gateway));
+        var stored = await server.Service<StoredPeople>().Addresses(new(kept.Person), of: null, default);
+        Assert.Equal(kept.Inbox.Address, stored.Single(it => it.IsForSignIn).Address);
+    }
+
+    [Fact]
+    public async Task the_option_ends_links_that_were_sent_and_keeps_sessions()
+    {
+        await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
+        using var kari = await StaffMember.WithAddress(server.Gateway);
+        await StaffMember.Use(kari.Computer, await kari.Link());
+        var link = await kari.Link();
+
+        server.NoMailSignIn = true;
+        await server.Restart(TimeSpan.Zero);
+
+        Assert.False(await kari.Opens(link, server.Gateway));
+        server.Clock.Jump(TimeSpan.FromMinutes(16));
+        Assert.Empty(await new Inbox(server.Gateway, kari.Inbox.Address).RequestLinks());
+        using var computer = Reconnect(server, kari.Computer);
+        Assert.True(await kari.IsSignedIn(computer));
+        await computer.Open("/logg-inn");
+        Assert.DoesNotContain("Send meg en lenke", computer.Text, StringComparison.Ordinal);
+    }
+
+    /// <summary>The same browser at the port that the server has now.</summary>
+    private static Visitor Reconnect(RestartedServer server, Visitor earlier)
+    {
+        Visitor browser = new(server.Gateway.Public.Http.BaseAddress!);
+        browser.Take(earlier.Cookies);
+        return browser;
+    }
+}

@@ -1,0 +1,258 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Attention;
+using NetworkBackend.Attention.SignInByMail;
+using NetworkBackend.Callers;
+using NetworkBackend.Silo.Hosting;
+using NetworkBackend.Silo.Storage.Databases;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Silo;
+
+namespace NetworkBackend.Tests.Attention;
+
+[Collection("ageing sessions"), Trait("Size", "rest")]
+public class SigningInByMail(AgeingSessions gateway)
+{
+    private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task an_old_session_gets_a_link_that_opens_the_wanted_page_on_another_device()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        gateway.Clock.Now += TimeSpan.FromDays(2);
+
+        await kari.Phone.Open($"{kari.Home}/innsyn");
+        await kari.Phone.Press("Send meg en lenke");
+        var link = await kari.Inbox.NextLink();
+        await StaffMember.Use(kari.Computer, link);
+
+        Assert.Equal((200, $"{kari.Home}/innsyn?gjort=innlogget"), (kari.Computer.Status, kari.Computer.Address));
+        await kari.Phone.Open(link);
+        Assert.Contains("Bruk den nyeste e-posten", kari.Phone.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_refused_form_has_its_text_after_the_sign_in()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        gateway.Clock.Now += TimeSpan.FromDays(2);
+        await kari.Phone.Follow("Kolleger");
+        await kari.Phone.Press("Lag lenke", ("navn", "Ola Vikar"));
+
+        await kari.Phone.Press("Send meg en lenke");
+        await kari.Computer.Open(await kari.Inbox.NextLink());
+        await kari.Computer.Press("Logg inn");
+
+        Assert.Equal("Ola Vikar", kari.Computer.Page.QuerySelector("[name=navn]")?.GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task known_and_unknown_addresses_get_the_same_page()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+
+        var known = await Request(kari.Computer, $" Kari <{kari.Inbox.Address.ToUpperInvariant()}>");
+
+        Assert.Equal(known, await Request(kari.Computer, "ukjent@example.org"));
+        Assert.True(await kari.Opens(await kari.Inbox.NextLink()));
+        Assert.Contains("value=\"kari@\"", await Request(kari.Computer, "kari@"), StringComparison.Ordinal);
+        Assert.Equal(422, kari.Computer.Status);
+    }
+
+    [Fact]
+    public async Task concurrent_and_repeated_requests_send_one_link()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        SignInMailRequest request = new(kari.Inbox.Address, Page: null);
+
+        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Grains.SignInMail.Send(Caller.Public, request, default)));
+        var link = await kari.Inbox.NextLink();
+
+        Assert.Empty(await kari.Inbox.RequestLinks());
+        Assert.True(await kari.Opens(link));
+    }
+
+    [Fact]
+    public async Task her_session_gets_a_link_after_strangers_have_used_up_the_daily_limit()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        for (var mails = 0; mails < 10; mails++)
+        {
+            await kari.Link();
+            gateway.Clock.Now += TimeSpan.FromHours(2);
+        }
+
+        Assert.Empty(await kari.Inbox.RequestLinks());
+        await kari.Phone.Open($"{kari.Home}/innsyn");
+        await kari.Phone.Press("Send meg en lenke");
+
+        Assert.True(await kari.Opens(await kari.Inbox.NextLink()));
+    }
+
+    [Theory, InlineData("en", "Do not forward"), InlineData("nn", "Ikkje send denne e-posten vidare")]
+    public async Task one_e_mail_in_her_language_has_a_link_for_each_organisation(string language, string warning)
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        gateway.Clock.Now += TimeSpan.FromMinutes(1);
+        using var secondJob = await StaffMember.SignedIn(gateway);
+        await secondJob.SetAddress(kari.Inbox);
+        await kari.Phone.Open($"{kari.Home}?sprak={language}");
+
+        await Request(kari.Computer, kari.Inbox.Address);
+        var mail = await kari.Inbox.Next();
+        var links = kari.Inbox.LinksIn(mail);
+
+        Assert.Contains(warning, mail.Text, StringComparison.Ordinal);
+        Assert.True(await kari.Opens(links[0]));
+        Assert.Equal(links[1], (await kari.Inbox.RequestLinks())[1]);
+        Assert.True(await secondJob.Opens(links[1]));
+    }
+
+    [Fact]
+    public async Task a_replaced_address_works_until_the_confirmation_and_is_then_told_and_erased()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        await StaffMember.Use(kari.Phone, await kari.Link());
+        Inbox next = new(gateway, $"ny@{kari.Centre}.example");
+        await kari.Propose(next.Address);
+        await StaffMember.Use(kari.Computer, await kari.Link());
+        Assert.True(await kari.IsSignedIn(kari.Computer));
+        var unused = await kari.Link();
+
+        await kari.Phone.Open(await next.NextLink());
+        await kari.Phone.Press("Bekreft adressen");
+
+        Assert.Equal("Innloggingsadressen din er byttet", (await kari.Inbox.Next()).Subject);
+        Assert.False(await kari.Opens(unused));
+        Assert.False(await kari.IsSignedIn(kari.Computer));
+        await Waiting.Until(async () => !await IsStored(kari.Inbox.Address));
+        await kari.RevokeAddress(kari.Phone);
+        Assert.False(await kari.IsSignedIn(kari.Phone));
+    }
+
+    [Fact]
+    public async Task the_second_colleague_to_confirm_an_address_is_refused()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        using var ola = await StaffMember.SignedIn(gateway, kari.Centre);
+        await ola.Propose(kari.Inbox.Address);
+        var link = await kari.Inbox.NextLink();
+        await kari.SetAddress(kari.Inbox);
+
+        await StaffMember.Confirm(ola.Phone, link);
+
+        Assert.Contains("En kollega logger inn med denne adressen", ola.Phone.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task an_address_that_the_centre_publishes_gets_no_links_and_cannot_be_set()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+
+        await kari.Phone.Follow("Senteret");
+        await kari.Phone.Press("Lagre", ("epost", kari.Inbox.Address));
+
+        Assert.Empty(await kari.Inbox.RequestLinks());
+        await kari.Phone.Open(kari.Home);
+        Assert.Contains("vi sender ingen lenker dit", kari.Phone.Text, StringComparison.Ordinal);
+        await kari.Propose(kari.Inbox.Address);
+        Assert.Contains("Denne adressen står på den åpne siden", kari.Phone.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_members_published_addresses_are_found_in_its_text()
+    {
+        var id = gateway.Name("member");
+        var profile = new { kind = "ngo", name = id, recoveryContacts = "Kontoret (post@lag.example) eller vakt@lag.example" };
+        (await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
+
+        var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().PublishedBy(new(id), default);
+
+        Assert.Equal(["post@lag.example", "vakt@lag.example"], published.ToArray());
+    }
+
+    [Fact]
+    public async Task an_operator_cannot_set_an_address()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        await StaffMember.Use(kari.Computer, await gateway.Services.GetRequiredService<FirstOperator>().Link(default));
+        kari.Computer.Page = kari.Phone.Page;
+
+        await kari.Computer.Press("Bruk e-post", ("innloggingsadresse", kari.Inbox.Address));
+
+        Assert.Equal(422, kari.Computer.Status);
+        Assert.False(await IsStored(kari.Inbox.Address));
+    }
+
+    [Fact]
+    public async Task removing_a_leader_lists_the_colleagues_addresses()
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        using var leaving = await StaffMember.SignedIn(gateway, kari.Centre);
+
+        foreach (var page in new[] { "kolleger", $"kolleger/{leaving.Person}/fjern" })
+        {
+            await kari.Phone.Open($"{kari.Home}/{page}");
+            Assert.Matches($@"{kari.Inbox.Address}, bekreftet \D*\d+\. ", kari.Phone.Text);
+        }
+    }
+
+    [Fact]
+    public async Task an_unconfirmed_address_is_erased_after_15_minutes()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        await kari.Propose(kari.Inbox.Address);
+        await kari.Inbox.Next();
+        Assert.True(await IsStored(kari.Inbox.Address));
+
+        gateway.Clock.Now += TimeSpan.FromMinutes(16);
+        await gateway.Services.GetRequiredService<SignInMailer>().Queue(default);
+
+        Assert.False(await IsStored(kari.Inbox.Address));
+    }
+
+    [Fact]
+    public async Task failing_mail_warns_everybody_alike_and_the_link_comes_later()
+    {
+        const string Warning = "Vi får ikke sendt e-post akkurat nå";
+        using var kari = await StaffMember.WithAddress(gateway);
+        gateway.Post.Refused[kari.Inbox.Address] = MailFault.Server;
+        Assert.DoesNotContain(Warning, await Request(kari.Computer, kari.Inbox.Address), StringComparison.Ordinal);
+        await Waiting.Until(async () => await Grains.Mailer.Trouble(default) is not null);
+
+        var known = await Request(kari.Computer, kari.Inbox.Address);
+        var unknown = await Request(kari.Computer, "ukjent@example.org");
+        gateway.Post.Refused.Clear();
+        gateway.Clock.Now += TimeSpan.FromMinutes(2);
+
+        Assert.True(await kari.Opens(await kari.Inbox.NextLink()));
+        Assert.Contains(Warning, known, StringComparison.Ordinal);
+        Assert.Equal(known, unknown);
+    }
+
+    [Fact]
+    public async Task a_skipped_card_leaves_a_line_with_the_deadline_and_later_with_who_can_help()
+    {
+        using var kari = await StaffMember.SignedIn(gateway, role: "editor");
+
+        await kari.Phone.Follow("Ikke nå");
+        Assert.Matches(@"Velg innen .*\d.* hvordan du vil logge inn", kari.Phone.Text);
+        Assert.DoesNotContain("Bruk e-post", kari.Phone.Text, StringComparison.Ordinal);
+        gateway.Clock.Now += TimeSpan.FromHours(13);
+        await kari.Phone.Open(kari.Home);
+        Assert.Contains("Den som drifter nettstedet, kan gi deg en lenke", kari.Phone.Text, StringComparison.Ordinal);
+        await Visitor.Link(gateway, kari.Centre, "leader");
+        await kari.Phone.Open(kari.Home);
+
+        Assert.Matches(@"Kari\S* kan gi deg en ny lenke", kari.Phone.Text);
+    }
+
+    private static async Task<string> Request(Visitor browser, string address)
+    {
+        await browser.Open("/logg-inn");
+        await browser.Press("Send meg en lenke", ("innloggingsadresse", address));
+        return browser.Page.DocumentElement.OuterHtml;
+    }
+
+    private async Task<bool> IsStored(string address) =>
+        await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), address) is not [];
+}

@@ -1,0 +1,127 @@
+using Microsoft.Playwright;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Tests.Site;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>The sole leader of a new installation has no passkey, and gets no help after her first link. A field counts as one tap.</summary>
+[Trait("Size", "long")]
+public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<AgeingSessions>
+{
+    private const string Home = "/desk/fyret";
+
+    private readonly Inbox inbox = new(server, "kari@fyret.example");
+
+    [BrowserFact]
+    public async Task a_sole_leader_goes_from_phone_to_computer_and_later_sees_whom_to_ring()
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await playwright.Chromium.LaunchAsync(
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] });
+        var phone = await NewDevice(browser, width: 390);
+        var computer = await NewDevice(browser, width: 1280);
+        (await server.Operator.Put("/v1/centres/fyret", new { kind = "local", name = "Fyret" }, ("If-None-Match", "*"))).IsStatus(201);
+
+        await SetAddress(phone);
+        await ContinueDraft(phone, computer);
+        var course = await CourseWithParticipant();
+        server.Clock.Now += TimeSpan.FromDays(2);
+        await computer.Open($"{Home}/aktiviteter/{course}");
+        await computer.Press("Avlys");
+        await computer.Fill("grunn", "Snø");
+        await computer.Press("Avlys aktiviteten");
+
+        phone.Taps = 0;
+        await phone.Open(inbox.LinksIn(await inbox.Next()).Single(it => it.EndsWith("/folk", StringComparison.Ordinal)));
+        Assert.DoesNotContain("Per Prøvesen", await phone.Text(), StringComparison.Ordinal);
+        await phone.Press("Send meg en lenke");
+        await phone.Open(await inbox.NextLink());
+        await phone.Press("Logg inn");
+
+        Assert.Matches("(?s)Per Prøvesen.*40 40 40 40", await phone.Text());
+        Assert.Equal(4, phone.Taps);
+        await phone.Open($"{Home}/meg");
+        await phone.Open($"{Home}/kolleger");
+        await phone.Open("/logg-inn");
+    }
+
+    private async Task SetAddress(Device phone)
+    {
+        await phone.Open($"/logg-inn?kode={await Visitor.Link(server, "fyret", "leader")}");
+        await phone.Press("Logg inn");
+        await phone.Fill("innloggingsadresse", inbox.Address);
+        await phone.Press("Bruk e-post");
+        await phone.Open(await inbox.NextLink());
+        await phone.Press("Bekreft adressen");
+
+        Assert.DoesNotContain("neste gang", await phone.Text(), StringComparison.Ordinal);
+        Assert.Equal(6, phone.Taps);
+    }
+
+    private async Task ContinueDraft(Device phone, Device computer)
+    {
+        await phone.Open($"{Home}/saker/ny");
+        await phone.Page.RunAndWaitForResponseAsync(
+            () => phone.Page.GetByRole(AriaRole.Textbox).First.FillAsync("Nytt kurs i vinter"),
+            response => response.Url.Contains("/ulagret", StringComparison.Ordinal));
+
+        await computer.Open($"{Home}/saker/ny");
+        await computer.Fill("innloggingsadresse", inbox.Address);
+        await computer.Press("Send meg en lenke");
+        await computer.Open(await inbox.NextLink());
+        await computer.Press("Logg inn");
+
+        Assert.Equal("Nytt kurs i vinter", await computer.Page.GetByRole(AriaRole.Textbox).First.InputValueAsync());
+        Assert.Equal(5, computer.Taps);
+    }
+
+    private async Task<string> CourseWithParticipant()
+    {
+        var day = $"{Oslo.DayOf(server.Clock.Now).AddDays(5):O}";
+        var course = await server.Operator.Post("/v1/activities", new
+        {
+            owner = "fyret", kind = "course", title = "Skrivekurs", format = "physical", place = "Hamar",
+            starts = $"{day}T14:00", ends = $"{day}T16:00", pools = new { physical = new { capacity = 8 } },
+        });
+        var path = $"/v1/activities/{course.Text("id")}";
+        (await server.Operator.Post($"{path}/confirm", null, ("If-Match", "*"))).IsStatus(200);
+        (await server.Operator.Post($"{path}/open", null, ("If-Match", "*"))).IsStatus(200);
+        var participant = new { mode = "physical", name = "Per Prøvesen", phone = "40 40 40 40" };
+        (await server.Operator.Post($"{path}/registrations", participant)).IsStatus(201);
+        return course.Text("id");
+    }
+
+    private async Task<Device> NewDevice(IBrowser browser, int width) => new(await browser.NewPageAsync(new()
+    {
+        BaseURL = server.Public.Http.BaseAddress!.AbsoluteUri,
+        Locale = "nb-NO",
+        ViewportSize = new() { Width = width, Height = 844 },
+    }));
+
+    /// <summary>Checks each page that it reaches for barriers and for its width.</summary>
+    private sealed record Device(IPage Page)
+    {
+        public int Taps { get; set; }
+
+        public Task<string> Text() => Page.InnerTextAsync("main");
+
+        public Task Open(string path) => Navigate(Page.GotoAsync(path));
+
+        public Task Press(string button) =>
+            Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true })));
+
+        public Task Fill(string field, string value)
+        {
+            Taps++;
+            return Page.FillAsync($"[name={field}]", value);
+        }
+
+        private async Task Navigate(Task navigation)
+        {
+            Taps++;
+            await navigation;
+            Assert.Empty(await Axe.Violations(Page));
+            Assert.Equal(Page.ViewportSize!.Width, await Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using NetworkBackend.Attention.SignInByMail;
+using NetworkBackend.Callers;
+using NetworkBackend.Keys;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+
+namespace NetworkBackend.Tests.Attention;
+
+public class DecidingOnSignInMail
+{
+    private static readonly DateTimeOffset noon = new(2026, 10, 24, 12, 0, 0, TimeSpan.Zero);
+
+    private static readonly SignInMailbox mailbox = new(new("adr-1"), new("per-kari"), new("fyret"), "kari@fyret.example")
+    {
+        Language = "nb", Session = new("key-phone"), At = noon,
+    };
+
+    private static readonly Caller kari = new(mailbox.Person, mailbox.Organisation, Role.Editor, [], mailbox.Session);
+
+    [Theory]
+    [InlineData("kari+desk@fyret.example", null)]
+    [InlineData("post@varden.example", null)]
+    [InlineData("post@fyret.example", "mail.address_public")]
+    [InlineData("Senteret <POST@fyret.example>", "mail.address_public")]
+    [InlineData("post+kari@fyret.example", "mail.address_public")]
+    [InlineData("mailto:Ola@fyret.example", "mail.address_taken")]
+    [InlineData("ola+2@fyret.example", "mail.address_taken")]
+    [InlineData("Kari@fyret.example", "mail.address_unchanged")]
+    [InlineData("", "mail.no_address")]
+    [InlineData("a@fyret.example, b@fyret.example", "mail.no_address")]
+    [InlineData("a@fyret.example\nBcc: b@fyret.example", "mail.no_address")]
+    public void only_a_mailbox_of_her_own_is_accepted(string typed, string? refusal)
+    {
+        var own = mailbox with { State = SignInAddressState.Confirmed };
+        var colleagues = own with { Person = new("per-ola"), Address = "ola@fyret.example" };
+        var pending = mailbox with { Address = SignInMailbox.Normalised(typed) };
+
+        Assert.Equal(refusal, pending.Check(kari, [own, colleagues], ["Post@Fyret.example."], noon)?.Code);
+    }
+
+    [Theory, InlineData(14, null), InlineData(15, "mail.link_ended")]
+    public void a_confirmation_has_15_minutes(int minutes, string? refusal) =>
+        Assert.Equal(refusal, mailbox.Check(kari, [], [], noon.AddMinutes(minutes))?.Code);
+
+    [Theory]
+    [InlineData("/desk/fyret", true), InlineData("/desk/fyret/aktiviteter/act-1/folk", true)]
+    [InlineData("/desk/fyret-nord", false), InlineData("/desk/fyret/../varden", false), InlineData("/desk/fyret/%2e%2e/varden", false)]
+    [InlineData("/desk/fyret/\\other.example", false), InlineData("/desk/fyret/?gjort=lagret", false)]
+    [InlineData("https://other.example/desk/fyret", false), InlineData("/drift", false), InlineData(null, false)]
+    public void a_repeated_request_keeps_the_link_and_takes_only_a_page_of_her_desk(string? page, bool isTaken)
+    {
+        var first = Request(mailbox, new("/desk/fyret/meg", IsFromSession: true, noon)).Value!;
+
+        var second = Request(first, new(page, IsFromSession: false, noon.AddMinutes(14))).Value!;
+
+        Assert.Equal(first.Link! with { Page = isTaken ? page : "/desk/fyret/meg" }, second.Link);
+        Assert.Single(second.Mails);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void sessions_and_visitors_each_get_ten_e_mails_in_24_hours(bool isFromSession)
+    {
+        var used = mailbox;
+        for (var hour = 0; hour < 10; hour++)
+        {
+            used = Request(used, new(Page: null, isFromSession, noon.AddHours(hour))).Value!;
+        }
+
+        LinkRequest eleventh = new(Page: null, isFromSession, noon.AddHours(23));
+        Assert.Equal("mail.daily_limit", Request(used, eleventh).Refusal?.Code);
+        Assert.True(Request(used, eleventh with { IsFromSession = !isFromSession }).Succeeded);
+        Assert.True(Request(used, eleventh with { At = noon.AddHours(24) }).Succeeded);
+    }
+
+    [Theory]
+    [InlineData("per-kari", "fyret", Role.Editor, true, true), InlineData("per-ola", "fyret", Role.Leader, false, true)]
+    [InlineData("per-ola", "fyret", Role.Leader, true, false), InlineData("per-ola", "fyret", Role.Editor, false, false)]
+    [InlineData("per-kari", "varden", Role.Leader, false, false)]
+    public void only_she_and_her_recent_leaders_can_revoke(string caller, string centre, Role role, bool isOld, bool isAllowed)
+    {
+        var person = Person.None.With(new AuthorityGranted(mailbox.Organisation, Role.Editor));
+        Caller by = new(new(caller), new(centre), role, [], Key: null, isOld);
+
+        Assert.Equal(isAllowed, person.RevokeSignInAddress(by, mailbox.Person, mailbox.Organisation).Refusal is null);
+    }
+
+    private static Outcome<SignInMailbox> Request(SignInMailbox before, LinkRequest request) =>
+        request.Decide([before], [new KeyId($"key-{request.At.UtcTicks}")]).Select(it => it.Single());
+}

@@ -1,0 +1,100 @@
+using System.Collections.Immutable;
+using NetworkBackend.Attention;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Layout;
+
+namespace NetworkBackend.Web.Desk.SignInByMail;
+
+/// <summary>The model of the page that confirms a sign-in address.</summary>
+/// <param name="Code">The code of the mailed link.</param>
+/// <param name="Address">The address, or why the link does not work.</param>
+/// <param name="Replaced">The address that it replaces, if any.</param>
+/// <param name="OffersNotifications">True if the person has no address for notifications yet.</param>
+public sealed record ConfirmAddressModel(string Code, Outcome<string> Address, string? Replaced, bool OffersNotifications);
+
+/// <summary>Lets staff set, confirm and revoke their own sign-in address.</summary>
+internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
+{
+    public const string AddressField = "innloggingsadresse";
+    public const string NotifyField = "varsler";
+
+    private const string Path = "/desk/{organisation}/innlogging";
+
+    public ImmutableArray<DeskPage> Pages =>
+    [
+        new("signInAddressPage", "GET", Path, Role.Reader, Show) { NeedsRecentSignIn = true },
+        new("proposeSignInAddress", "POST", Path, Role.Reader, Propose) { NeedsRecentSignIn = true, KeepsNothing = true },
+
+        // For everybody, because mail programs often open links in a browser of their own.
+        new("confirmSignInAddressPage", "GET", $"{Path}/bekreft", Role.None, ShowConfirmation),
+        new("confirmSignInAddress", "POST", $"{Path}/bekreft", Role.Reader, Confirm) { KeepsNothing = true },
+        new("revokeSignInAddress", "POST", $"{Path}/fjern", Role.Reader, Revoke) { KeepsNothing = true },
+    ];
+
+    public static string AddressOf(DeskContext at) => $"{at.Home}/innlogging";
+
+    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.Desk<SignInAddressPage>(request.At, await grains.SignInAddresses.Own(request.By, cancellation));
+
+    private async Task<DeskResponse> Propose(DeskRequest request, CancellationToken cancellation)
+    {
+        NewSignInAddress address = new(request.Email(AddressField) ?? "", request.At.Words.Language);
+        var proposed = await grains.SignInAddresses.Propose(request.By, address, cancellation);
+        return proposed.Succeeded ? DeskResponse.To(AddressOf(request.At)) : await Show(request.With(proposed.Refusal), cancellation);
+    }
+
+    private async Task<DeskResponse> ShowConfirmation(DeskRequest request, CancellationToken cancellation)
+    {
+        var code = request.Query["kode"].FirstOrDefault() ?? "";
+        var pending = await grains.SignInAddresses.Pending(request.By, code, cancellation);
+        return await Render(request, code, pending, cancellation);
+    }
+
+    private async Task<DeskResponse> Confirm(DeskRequest request, CancellationToken cancellation)
+    {
+        var code = request.Line("kode");
+        var confirmed = await grains.SignInAddresses.Confirm(request.Command(), code, cancellation);
+        if (!confirmed.Succeeded)
+        {
+            return await Render(request, code, confirmed, cancellation);
+        }
+
+        if (request.Has(NotifyField))
+        {
+            MailChoice choice = new(MailPace.AtOnce, confirmed.Value, request.At.Words.Language);
+            await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
+        }
+
+        return DeskResponse.To(request.At.Home, "innloggingsadresse");
+    }
+
+    private async Task<DeskResponse> Revoke(DeskRequest request, CancellationToken cancellation)
+    {
+        var account = $"{request.At.Home}/meg";
+        if (request.By.Person is not { } person)
+        {
+            return DeskResponse.To(account);
+        }
+
+        var revoked = await grains.Person(person).RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
+        if (!revoked.Succeeded)
+        {
+            return await Show(request.With(revoked.Refusal), cancellation);
+        }
+
+        var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
+        var isStillSignedIn = sessions.Any(it => it.Id == request.By.Key);
+        return DeskResponse.To(isStillSignedIn ? account : DeskLinks.SignIn, "innloggingsadresse-fjernet");
+    }
+
+    private async Task<DeskResponse> Render(DeskRequest request, string code, Outcome<string> address, CancellationToken cancellation)
+    {
+        var own = await grains.SignInAddresses.Own(request.By, cancellation);
+        var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+        ConfirmAddressModel model = new(code, address, own.Current?.Address, OffersNotifications: mail.Address is null);
+        var at = address.Succeeded ? request.At : request.At.With(address.Refusal);
+        return await renderer.Desk<ConfirmAddressPage>(at, model);
+    }
+}

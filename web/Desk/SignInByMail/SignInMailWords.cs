@@ -1,0 +1,128 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.SignInByMail;
+
+/// <summary>The texts about sign-in addresses and their links.</summary>
+internal static class SignInMailWords
+{
+    extension(DeskWords words)
+    {
+        public string SignInWithMail => words["Logg inn med e-post", "Logg inn med e-post", "Sign in by e-mail"];
+        public string SignInAddress => words["Innloggingsadresse", "Innloggingsadresse", "Sign-in address"];
+        public string YourAddress => words["E-postadressen din", "E-postadressa di", "Your e-mail address"];
+        public string AddressOnlyYouRead => words[
+            "E-post som bare du leser",
+            "E-post som berre du les",
+            "An e-mail address that only you read"];
+        public string MailboxSignsIn => words[
+            "Alle som leser denne postkassen, kan logge inn som deg og se hvem som kommer.",
+            "Alle som les denne postkassa, kan logge inn som deg og sjå kven som kjem.",
+            "Anybody who reads this mailbox can sign in as you, and see who is coming."];
+        public string UseMail => words["Bruk e-post", "Bruk e-post", "Use e-mail"];
+        public string SetSignInAddress => words[
+            "Velg innloggingsadresse",
+            "Vel innloggingsadresse",
+            "Set a sign-in address"];
+        public string ReplaceSignInAddress => words[
+            "Bytt innloggingsadresse",
+            "Byt innloggingsadresse",
+            "Change the sign-in address"];
+        public string RemoveSignInAddress => words[
+            "Fjern innloggingsadressen",
+            "Fjern innloggingsadressa",
+            "Remove the sign-in address"];
+        public string StopMailSignIn => words[
+            "Slutt å logge inn med e-post",
+            "Slutt å logge inn med e-post",
+            "Stop signing in by e-mail"];
+        public string RemovingAddressMeans => words[
+            "Da blir du logget ut overalt der du kom inn med e-post, kanskje også her. Du trenger passnøkkel eller en ny lenke for å komme inn igjen.",
+            "Då blir du logga ut overalt der du kom inn med e-post, kanskje òg her. Du treng passnøkkel eller ei ny lenke for å kome inn att.",
+            "You are then signed out wherever you signed in by e-mail, perhaps here too. You need a passkey or a new link to get back in."];
+        public string RemovingTheirAddressMeans => words[
+            "Fjerner du adressen, blir alle som kom inn med den, logget ut.",
+            "Fjernar du adressa, blir alle som kom inn med henne, logga ut.",
+            "Removing the address signs out everybody who signed in with it."];
+        public string CheckSignInAddresses => words[
+            "Sjekk innloggingsadressene",
+            "Sjekk innloggingsadressene",
+            "Check the sign-in addresses"];
+        public string LeaderMayReadOthers => words[
+            "En leder kan ha satt opp en adresse for en kollega. Fjern adresser som lederen kan lese, under Kolleger. Lederens egen slutter å virke av seg selv.",
+            "Ein leiar kan ha sett opp ei adresse for ein kollega. Fjern adresser som leiaren kan lese, under Kollegaer. Leiaren si eiga sluttar å verke av seg sjølv.",
+            "A leader may have set an address for a colleague. Under Colleagues, remove any address that this leader can read. Their own address ends by itself."];
+        public string AddressBecamePublic => words[
+            "Innloggingsadressen står nå på den åpne siden deres, så vi sender ingen lenker dit.",
+            "Innloggingsadressa står no på den opne sida dykkar, så vi sender ingen lenker dit.",
+            "The sign-in address is now on your public page, so we send no links to it."];
+        public string MailSignInIsOff => words[
+            "Du kan ikke logge inn med e-post her.",
+            "Du kan ikkje logge inn med e-post her.",
+            "You cannot sign in by e-mail here."];
+        public string AlsoNotify => words[
+            "Send meg også e-post når noe venter",
+            "Send meg òg e-post når noko ventar",
+            "Also e-mail me when something is waiting"];
+        public string CheckSpamOrRetype => words[
+            "Se i søppelposten, eller skriv adressen på nytt.",
+            "Sjå i søppelposten, eller skriv adressa på nytt.",
+            "Look in your spam folder, or enter the address again."];
+        public string EnterOneAddress => words[
+            "Skriv én e-postadresse.",
+            "Skriv éi e-postadresse.",
+            "Enter one e-mail address."];
+        public string CheckYourMail => words["Sjekk e-posten din", "Sjekk e-posten din", "Check your e-mail"];
+        public string LinkComesIfKnown => words[
+            "Hvis dette er innloggingsadressen din, sender vi en lenke dit. Åpne den innen 15 minutter.",
+            "Om dette er innloggingsadressa di, sender vi ei lenke dit. Opne henne innan 15 minutt.",
+            "If this is your sign-in address, we are sending a link to it. Open it within 15 minutes."];
+        public string UseEarlierLink => words[
+            "Se i søppelposten. Har du fått en lenke som fortsatt virker, bruker du den.",
+            "Sjå i søppelposten. Har du fått ei lenke som framleis verkar, bruker du henne.",
+            "Look in your spam folder. If you already have a link that still works, use that one."];
+        public string AskALeaderInstead => words[
+            "Har du ikke valgt en innloggingsadresse? Be en leder på senteret ditt om en lenke.",
+            "Har du ikkje valt ei innloggingsadresse? Be ein leiar på senteret ditt om ei lenke.",
+            "If you have not set a sign-in address, ask a leader at your centre for a link."];
+        public string SignInAnotherWay => words[
+            "Logg inn på en annen måte",
+            "Logg inn på ein annan måte",
+            "Sign in another way"];
+        public string MailIsFailing => words[
+            "Vi får ikke sendt e-post akkurat nå, så lenken kommer kanskje ikke fram. Bruk passnøkkel, eller be en leder eller den som drifter nettstedet, om en lenke.",
+            "Vi får ikkje sendt e-post akkurat no, så lenka kjem kanskje ikkje fram. Bruk passnøkkel, eller be ein leiar eller den som driftar nettstaden, om ei lenke.",
+            "We cannot send e-mail just now, so the link may not arrive. Use a passkey, or ask a leader or the site’s operator for a link."];
+        public string MailedLinkEnded => words[
+            "Lenken virker ikke lenger. Bruk den nyeste e-posten, eller be om en ny lenke.",
+            "Lenka verkar ikkje lenger. Bruk den nyaste e-posten, eller be om ei ny lenke.",
+            "The link no longer works. Use the newest e-mail, or ask for a new link."];
+        public string AnotherDeviceByMail(string page) => words[
+            $"Vil du logge inn på en annen enhet? Åpne {page} der, og skriv innloggingsadressen din.",
+            $"Vil du logge inn på ei anna eining? Opne {page} der, og skriv innloggingsadressa di.",
+            $"To sign in on another device, open {page} there, and enter your sign-in address."];
+        public string LinkComesTo(string address) => words[
+            $"Vi sender en lenke til {address}. Åpne den innen 15 minutter.",
+            $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt.",
+            $"We are sending a link to {address}. Open it within 15 minutes."];
+        public string OpenLinkSentTo(string address) => words[
+            $"Vi sender en lenke til {address}. Åpne den innen 15 minutter, i nettleseren der du ba om den.",
+            $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt, i nettlesaren der du bad om henne.",
+            $"We are sending a link to {address}. Open it within 15 minutes, in the browser where you asked for it."];
+        public string SignInFromNowOn(string address) => words[
+            $"Vil du logge inn med {address}?",
+            $"Vil du logge inn med {address}?",
+            $"Do you want to sign in with {address}?"];
+        public string WorksUntilReplaced(string address) => words[
+            $"{address} virker til du har bekreftet den nye adressen.",
+            $"{address} verkar til du har stadfesta den nye adressa.",
+            $"{address} works until you have confirmed the new address."];
+        public string ReplacingEnds(string address) => words[
+            $"{address} slutter å virke, og andre enheter som kom inn med den, blir logget ut.",
+            $"{address} sluttar å verke, og andre einingar som kom inn med henne, blir logga ut.",
+            $"{address} stops working, and other devices that signed in with it are signed out."];
+        public string SignsInSince(string address, string day) => words[
+            $"Innloggingsadresse: {address}, bekreftet {day}",
+            $"Innloggingsadresse: {address}, stadfesta {day}",
+            $"Sign-in address: {address}, confirmed {day}"];
+    }
+}
