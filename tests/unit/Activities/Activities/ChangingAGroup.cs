@@ -38,6 +38,10 @@ public class ChangingAGroup
         Assert.Equal(RegistrationState.Offered, full.After(it => it.Resize(Id(3), 1, Noon)).Of(3).State);
 
     [Fact]
+    public void is_refused_while_the_activity_is_postponed() =>
+        Assert.Equal("registration.not_open", Word((full with { Halt = ActivityHalt.Postponed }).Resize(Id(1), 1, Noon)));
+
+    [Fact]
     public void twice_changes_nothing_and_nobody_who_left_can()
     {
         Assert.Equal("so", Word(full.Resize(Id(1), 2, Noon)));

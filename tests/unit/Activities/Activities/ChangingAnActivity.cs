@@ -122,6 +122,20 @@ public class ChangingAnActivity
     }
 
     [Fact]
+    public void invalid_practical_details_are_refused()
+    {
+        Assert.Equal("activity.url", Word(Opened.Change(nothing with { Meeting = "example.org/rom" })));
+        Assert.Equal("activity.not_one_line", Word(Opened.Change(nothing with { Welcome = "To\nlinjer" })));
+    }
+
+    [Fact]
+    public void shares_cannot_end_in_an_hour_that_clocks_skip()
+    {
+        SeatPlan seats = new(new(250, []), null, new(null, new DateTime(2026, 3, 29, 2, 30, 0)));
+        Assert.Equal("time.skipped_hour", Word(Opened.Change(nothing with { Pools = seats })));
+    }
+
+    [Fact]
     public void tells_calendars_of_another_place_and_of_nothing_less()
     {
         var place = nothing with { Profile = Profile with { Place = "Oslo" } };

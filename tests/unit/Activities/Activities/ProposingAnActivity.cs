@@ -134,6 +134,15 @@ public class ProposingAnActivity
             Decide(Conference with { Time = new(null, null, "2026-09"), Programme = [Session("2026-09-15T09:00", "2026-09-15T10:00")] }));
 
     [Fact]
+    public void invalid_practical_details_are_refused()
+    {
+        Assert.Equal("activity.url", Decide(Conference with { Meeting = "example.org/rom" }));
+        Assert.Equal("activity.not_one_line", Decide(Conference with { Welcome = "To\nlinjer" }));
+        Assert.Equal("activity.not_one_line", Decide(Conference with { Profile = Profile with { Price = "To\nlinjer" } }));
+        Assert.Equal("certificate.after", Decide(Conference with { CertificateAfter = 2 }));
+    }
+
+    [Fact]
     public void names_only_what_there_is()
     {
         Assert.Equal("activity.not_a_centre", Decide(Conference, new([new("trondheim")], [], true)));

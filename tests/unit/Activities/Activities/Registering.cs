@@ -115,6 +115,16 @@ public class Registering
         Assert.Equal([new Registered(Id(1), AttendanceMode.Physical, 1, null, false)], two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable());
 
     [Fact]
+    public void only_organisers_register_people_if_sign_up_is_on_another_website()
+    {
+        var change = ActivityChange.None with { Profile = Profile with { SignUpUrl = "https://example.org/kurs" } };
+        var elsewhere = two.After(it => it.Change(change));
+
+        Assert.Equal("registration.not_open", Word(elsewhere.Register(Person(1), Id(1), Come(), [], Noon)));
+        Assert.Equal("yes", Word(elsewhere.Register(Editor(Sagatun), Id(1), Come() with { Person = Person(1).Person }, [], Noon)));
+    }
+
+    [Fact]
     public void is_not_there_for_what_was_never_registered()
     {
         Assert.Equal("registration.not_found", Word(two.Cancel(Id(1), true, Noon)));

@@ -188,6 +188,13 @@ public class AskingAndAnswering
     }
 
     [Fact]
+    public void a_question_that_is_too_long_is_refused()
+    {
+        var wordy = plan with { Questions = [new("own", QuestionKind.Text, new string('a', 5000), [])] };
+        Assert.Equal("text.too_long", Word(Evaluation.None.Plan(Organiser, 0, wordy, "nb", now)));
+    }
+
+    [Fact]
     public void has_a_bank_of_questions_that_are_each_one_line_in_each_language() => Assert.All(CommonQuestions.All, it =>
     {
         Assert.Same(it, CommonQuestions.Find(it.Key));

@@ -32,6 +32,14 @@ public class DecidingOnAFile
         StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier with { Owner = new("kbt") }).Refusal);
 
     [Fact]
+    public void an_organisation_that_may_not_publish_stores_no_file() =>
+        Assert.Equal(FileRefusals.OwnerNotACentre, StoredFile.None.Store(id, editor, report, mayOwn: false, replaced: null).Refusal);
+
+    [Fact]
+    public void an_id_that_is_in_use_is_refused() =>
+        Assert.Equal(FileRefusals.Exists, stored.Store(id, editor, report, mayOwn: true, replaced: null).Refusal);
+
+    [Fact]
     public void refuses_to_remove_the_file_of_another_centre() => Assert.Equal(
         FileRefusals.NotAnEditor, stored.Remove(editor with { Organisation = new("kbt") }, isShown: false, wasPublic: false).Refusal);
 

@@ -1,0 +1,32 @@
+using NetworkBackend.Updates;
+using static NetworkBackend.Tests.Updates.Example;
+
+namespace NetworkBackend.Tests.Updates;
+
+public class NamingChangedFields
+{
+    [Fact]
+    public void an_unchanged_update_has_none() => Assert.Empty(Published.ChangedSince(Published));
+
+    [Fact]
+    public void content_comes_before_consents_and_state()
+    {
+        UpdateContent content = new([new("nn", "Open dag", "")], Topics: [], Tags: [], Networks: [], Audience.Members)
+        {
+            Media = [new(MediaKind.Film, "https://example.org/film")],
+            OriginalDate = Noon,
+        };
+        var changed = Published with { Said = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])), PublishAt = Noon };
+
+        Assert.Equal(
+            "texts.nn texts.nb topics tags networks audience picture pictures media originalDate centres.varres state publishAt",
+            string.Join(' ', changed.ChangedSince(Draft)));
+    }
+
+    [Fact]
+    public void a_new_file_is_not_named_as_media()
+    {
+        var changed = Draft with { Said = Draft.Said with { Files = [new("fil-a")], Attached = "hash" } };
+        Assert.Equal("files", Assert.Single(changed.ChangedSince(Draft)));
+    }
+}
