@@ -17,80 +17,120 @@ internal sealed partial record Activity
 {
     public Decision<ActivityEvent> Propose(Caller by, NewActivity activity, ActivityContext context, DateTimeOffset now)
     {
-        var refusal = Phase != ActivityPhase.Unknown ? Hidden(by) ?? ActivityRefusals.Exists
-            : by.Organisation == activity.Owner && !by.MayEditFor(activity.Owner) ? CommonRefusals.NotAnEditor
-            : !by.MayEditFor(activity.Owner) ? ActivityRefusals.NotTheOwner
-            : activity.Organisers.Contains(activity.Owner) ? ActivityRefusals.OwnerInvited
-            : context.Check() ?? ShowsNamesToService(activity.Profile, [activity.Owner, .. activity.Organisers]);
-        var (facts, refused) = ActivityDraft.FactsOf(ActivityProfileFields.All.KeepOmitted(activity.Profile, stored: null), activity.Time, activity.Programme);
-        var (seats, unplanned) = ActivityDraft.SeatsOf(activity.Pools);
-        if (refusal is not null || facts is null || seats is null)
+        if (CheckProposer(by, activity, context) is { } refusal)
         {
-            return refusal ?? refused ?? unplanned!;
+            return refusal;
         }
 
-        var (meeting, notAnAddress) = ActivityDraft.MeetingOf(activity.Meeting, null);
-        if ((notAnAddress ?? ActivityDraft.Check(seats, activity.Format, [activity.Owner, .. activity.Organisers], facts.Times)
-            ?? ActivityDraft.Check(activity.Rules) ?? ActivityDraft.Check(activity.CertificateAfter, facts)
-            ?? ActivityDraft.CheckLine(activity.Welcome)) is { } misplanned)
+        var profile = ActivityProfileFields.All.KeepOmitted(activity.Profile, stored: null);
+        var (facts, factsRefusal) = ActivityDraft.FactsOf(profile, activity.Time, activity.Programme);
+        if (facts is null)
         {
-            return misplanned;
+            return factsRefusal!;
         }
 
-        facts = facts with { Meeting = meeting, IsUnlisted = activity.IsUnlisted, CertificateAfter = activity.CertificateAfter,
-            Welcome = activity.Welcome, SignUpUntil = activity.SignUpUntil };
+        var (seats, seatsRefusal) = ActivityDraft.SeatsOf(activity.Pools);
+        if (seats is null)
+        {
+            return seatsRefusal!;
+        }
+
+        var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(activity.Meeting, was: null);
+        var invalid = meetingRefusal
+            ?? ActivityDraft.Check(seats, activity.Format, [activity.Owner, .. activity.Organisers], facts.Times)
+            ?? ActivityDraft.Check(activity.Rules)
+            ?? ActivityDraft.Check(activity.CertificateAfter, facts)
+            ?? ActivityDraft.CheckLine(activity.Welcome);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
+        facts = facts with
+        {
+            Meeting = meeting,
+            IsUnlisted = activity.IsUnlisted,
+            CertificateAfter = activity.CertificateAfter,
+            Welcome = activity.Welcome,
+            SignUpUntil = activity.SignUpUntil,
+        };
         ActivityProposed proposed = new(activity.Owner, facts, activity.Format, seats, activity.Rules, now, context.IsOfMember ? true : null);
         Decision<ActivityEvent> decision = activity.Organisers.IsEmpty ? proposed
             : ImmutableArray.Create<ActivityEvent>(proposed, new OrganisersInvited([.. activity.Organisers.Distinct()]));
         return decision.Unless(CheckLimits(facts)).Then(events => With(events).Advance(by, activity.Then, now));
     }
 
+    private Refusal? CheckProposer(Caller by, NewActivity activity, ActivityContext context)
+    {
+        if (Phase != ActivityPhase.Unknown)
+        {
+            return Hidden(by) ?? ActivityRefusals.Exists;
+        }
+
+        if (!by.MayEditFor(activity.Owner))
+        {
+            return by.Organisation == activity.Owner ? CommonRefusals.NotAnEditor : ActivityRefusals.NotTheOwner;
+        }
+
+        if (activity.Organisers.Contains(activity.Owner))
+        {
+            return ActivityRefusals.OwnerInvited;
+        }
+
+        return context.Check() ?? ShowsNamesToService(activity.Profile, [activity.Owner, .. activity.Organisers]);
+    }
+
     public Decision<ActivityEvent> Change(Caller by, long? basedOn, ActivityChange change, ActivityContext context, DateTimeOffset now)
     {
-        var invite = (change.Organisers ?? []).Distinct().Except(Others.Parties).ToImmutableArray();
-        var refusal = ForOrganisers(by) ?? Stale(basedOn)
-            ?? (Phase >= ActivityPhase.Held && !change.ErasesEarlier ? ActivityRefusals.IsOver
-                : invite.Contains(Owner) ? ActivityRefusals.OwnerInvited : context.Check());
-        if (refusal is not null)
+        if ((ForOrganisers(by) ?? Stale(basedOn)) is { } refusal)
         {
             return refusal;
         }
 
-        var profile = context.Surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
-        var (facts, refused) = change.Time is null && change.Programme is null
-            ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
-            : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
-        var (seats, unplanned) = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares) : (Planned, null);
-        var (meeting, notAnAddress) = ActivityDraft.MeetingOf(change.Meeting, Facts.Meeting);
-        if (refused is not null || notAnAddress is not null || facts is null || seats is null)
+        if (Phase >= ActivityPhase.Held && !change.ErasesEarlier)
         {
-            return refused ?? notAnAddress ?? unplanned!;
+            return ActivityRefusals.IsOver;
         }
 
-        var certificateAfter = change.CertificateAfter == 0 ? null : change.CertificateAfter ?? Facts.CertificateAfter;
-        var welcome = change.Welcome is { Length: 0 } ? null : change.Welcome ?? Facts.Welcome;
-        if (((change.CertificateAfter is null ? null : ActivityDraft.Check(certificateAfter, facts))
-            ?? (change.Welcome is null ? null : ActivityDraft.CheckLine(welcome))) is { } wrong)
+        var invited = (change.Organisers ?? []).Distinct().Except(Others.Parties).ToImmutableArray();
+        if (invited.Contains(Owner))
         {
-            return wrong;
+            return ActivityRefusals.OwnerInvited;
         }
 
-        facts = facts with { Meeting = meeting, IsUnlisted = change.IsUnlisted ?? Facts.IsUnlisted, CertificateAfter = certificateAfter,
-            Welcome = welcome, MovedFrom = Facts.MovedFrom,
-            SignUpUntil = change.RemovesSignUpUntil ? null : change.SignUpUntil ?? Facts.SignUpUntil };
-        if (facts.SignUpUntil == Facts.SignUpUntil)
+        if (context.Check() is { } missing)
         {
-            facts = facts with { SignUpUntil = Schedule.SignUpUntilFrom(facts.Times.Starts, now) };
+            return missing;
+        }
+
+        var edited = FactsAfter(change, context.Surroundings, now);
+        if (!edited.Succeeded)
+        {
+            return edited.Refusal;
+        }
+
+        var (seats, seatsRefusal) = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares) : (Planned, null);
+        if (seats is null)
+        {
+            return seatsRefusal!;
+        }
+
+        var facts = edited.Value;
+        var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
+        var invalid = CheckChangedFacts(change, facts, invited, now)
+            ?? CheckChangedSeats(seats, rules, facts.Times, invited)
+            ?? AnnounceActivity.OutOfScope(by, this, facts)
+            ?? CheckLimits(facts);
+        if (invalid is not null)
+        {
+            return invalid;
         }
 
         // Only an edit can enter a period again.
         var entersPeriod = Times.Starts is null && change.Time is not null;
-        var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
-        return (ShowsNamesToService(facts.Profile, [Owner, .. invite]) ?? CannotChangeService(facts.Profile, now) ?? Schedule.DropsAttendedDay(facts, now)
-            ?? CannotChangeTo(facts, seats, rules, invite) ?? AnnounceActivity.OutOfScope(by, this, facts) ?? CheckLimits(facts)) is { } no ? no
-            : OnlyTextsOnceHeld(Changes(facts, seats, rules, invite, now))
-                .Then(events => With(events).Advance(by, change.Then, now))
-                .Then(_ => ConfirmSchedule(entersPeriod, now));
+        return OnlyTextsOnceHeld(Changes(facts, seats, rules, invited, now))
+            .Then(events => With(events).Advance(by, change.Then, now))
+            .Then(_ => ConfirmSchedule(entersPeriod, now));
     }
 
     /// <summary>
@@ -256,14 +296,74 @@ internal sealed partial record Activity
         : !by.MayEditFor(organisation) ? CommonRefusals.NotAnEditor
         : null;
 
-    private Refusal? CannotChangeTo(ActivityFacts facts, PlannedSeats seats, SeatRules rules, ImmutableArray<OrganisationId> invite) =>
-        facts.Times != Times && IsPublic && Times.Starts is not null ? ActivityRefusals.TimeIsAShape
-        : facts.Profile.Partners.Except(Facts!.Profile.Partners).Any(it => Mentions.Declined.Contains(it.Id))
-            ? ActivityRefusals.PartnerDeclined
-        : rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty ? ActivityRefusals.KeptLonger(Rules.RetentionDays)
-        : ActivityDraft.Check(seats, Format, [.. Parties, .. invite, .. Sharers], facts.Times) ?? ActivityDraft.Check(rules)
-            ?? (IsPublic && TakesSeats(seats) ? ActivityRefusals.FewerSeats
-                : null);
+    /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
+    private Outcome<ActivityFacts> FactsAfter(ActivityChange change, Surroundings surroundings, DateTimeOffset now)
+    {
+        var profile = surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
+        var keepsSchedule = change.Time is null && change.Programme is null;
+        var (facts, factsRefusal) = keepsSchedule
+            ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
+            : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
+        var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(change.Meeting, Facts.Meeting);
+        if ((factsRefusal ?? meetingRefusal) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var deadline = change.RemovesSignUpUntil ? null : change.SignUpUntil ?? Facts.SignUpUntil;
+        var deadlineFollowsStart = deadline == Facts.SignUpUntil;
+        return facts! with
+        {
+            Meeting = meeting,
+            IsUnlisted = change.IsUnlisted ?? Facts.IsUnlisted,
+            CertificateAfter = change.CertificateAfter == 0 ? null : change.CertificateAfter ?? Facts.CertificateAfter,
+            Welcome = change.Welcome is "" ? null : change.Welcome ?? Facts.Welcome,
+            MovedFrom = Facts.MovedFrom,
+            SignUpUntil = deadlineFollowsStart ? Schedule.SignUpUntilFrom(facts.Times.Starts, now) : deadline,
+        };
+    }
+
+    private Refusal? CheckChangedFacts(ActivityChange change, ActivityFacts facts, ImmutableArray<OrganisationId> invited, DateTimeOffset now)
+    {
+        // A stored value that the edit leaves alone must not block it.
+        var newCertificateAfter = change.CertificateAfter is null ? null : facts.CertificateAfter;
+        var newWelcome = change.Welcome is null ? null : facts.Welcome;
+        var refusal = ActivityDraft.Check(newCertificateAfter, facts)
+            ?? ActivityDraft.CheckLine(newWelcome)
+            ?? ShowsNamesToService(facts.Profile, [Owner, .. invited])
+            ?? CannotChangeService(facts.Profile, now)
+            ?? Schedule.DropsAttendedDay(facts, now);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var hasPublicTime = IsPublic && Times.Starts is not null;
+        if (hasPublicTime && facts.Times != Times)
+        {
+            return ActivityRefusals.TimeIsAShape;
+        }
+
+        var newPartners = facts.Profile.Partners.Except(Facts!.Profile.Partners);
+        return newPartners.Any(it => Mentions.Declined.Contains(it.Id)) ? ActivityRefusals.PartnerDeclined : null;
+    }
+
+    private Refusal? CheckChangedSeats(PlannedSeats seats, SeatRules rules, PlannedTime times, ImmutableArray<OrganisationId> invited)
+    {
+        var keepsNamesLonger = rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty;
+        if (keepsNamesLonger)
+        {
+            return ActivityRefusals.KeptLonger(Rules.RetentionDays);
+        }
+
+        var invalid = ActivityDraft.Check(seats, Format, [.. Parties, .. invited, .. Sharers], times) ?? ActivityDraft.Check(rules);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
+        return IsPublic && TakesSeats(seats) ? ActivityRefusals.FewerSeats : null;
+    }
 
     /// <summary>True if there would be fewer seats than people who have them. Then a change of the format shows first whom it concerns.</summary>
     private bool TakesSeats(PlannedSeats seats)

@@ -47,21 +47,99 @@ internal sealed partial record Activity
         Caller by, RegistrationId id, NewRegistration registration, ImmutableArray<RegistrationId> earlier, DateTimeOffset now,
         FirstRegistration? repeats = null)
     {
-        Registration who = new(id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
+        Registration requested = new(
+            id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
         var refusal = Hidden(by)
-            ?? (registration.Person is not null && ForOrganisers(by) is not null && (registration.Details is null || !IsCoOrganiser(by))
-                ? ActivityRefusals.ForOthers
-                : registration.Person is null && by.Person is null ? ActivityRefusals.NeedsAPerson
-                : earlier.Any(it => Seats.Find(it) is { } one && IsExpected(one, now)) ? ActivityRefusals.AlreadyRegistered
-                : CannotTake(by, who, now));
-        return refusal is not null ? refusal : new Registered(
-            id, who.Mode, who.Party, who.ShareOf, !Seats.Of(who.Mode)!.HasRoomFor(who, Rules.MostPasses))
+            ?? CheckWhoRegisters(by, registration)
+            ?? CheckNotRegistered(earlier, now)
+            ?? CheckSignUpIsOpen(by, now)
+            ?? CheckRequestedSeats(by, requested);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var isWaitlisted = !Seats.Of(requested.Mode)!.HasRoomFor(requested, Rules.MostPasses);
+        return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
         {
             RepeatOf = repeats is { IsKnownToCaller: true } ? repeats.Id : null,
             DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
         };
     }
+
+    private Refusal? CheckWhoRegisters(Caller by, NewRegistration registration)
+    {
+        var isForCaller = registration.Person is null;
+        if (isForCaller)
+        {
+            return by.Person is null ? ActivityRefusals.NeedsAPerson : null;
+        }
+
+        // A co-organising partner can enter somebody's details, but cannot register a person by their id.
+        var isEnteredByPartner = registration.Details is not null && IsCoOrganiser(by);
+        return EditsForOrganiser(by) || isEnteredByPartner ? null : ActivityRefusals.ForOthers;
+    }
+
+    private Refusal? CheckNotRegistered(ImmutableArray<RegistrationId> earlier, DateTimeOffset now)
+    {
+        var isRegistered = earlier.Any(id => Seats.Find(id) is { } registration && IsExpected(registration, now));
+        return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
+    }
+
+    private Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
+    {
+        if (!IsRegistrationOpen)
+        {
+            return ActivityRefusals.NotOpen;
+        }
+
+        // Organisers can add people who arrive without a registration.
+        var isPastDeadline = !TakesSignUps(now);
+        if (isPastDeadline && !EditsForOrganiser(by))
+        {
+            return ActivityRefusals.NotOpen;
+        }
+
+        var signUpIsElsewhere = Facts!.Profile.SignUpUrl is not null;
+        if (signUpIsElsewhere && !EditsForOrganiser(by) && !IsCoOrganiser(by))
+        {
+            return ActivityRefusals.NotOpen;
+        }
+
+        return null;
+    }
+
+    /// <summary>A full activity is no reason to refuse, because it has a waiting list.</summary>
+    private Refusal? CheckRequestedSeats(Caller by, Registration requested)
+    {
+        if (Seats.Of(requested.Mode) is not { } pool)
+        {
+            return ActivityRefusals.NoSuchMode;
+        }
+
+        if (IsPartyTooLarge(pool, requested))
+        {
+            return ActivityRefusals.PartyTooLarge;
+        }
+
+        if (requested.ShareOf is not { } centre)
+        {
+            return null;
+        }
+
+        if (!pool.Plan.Shares.Any(it => it.Centre == centre))
+        {
+            return ActivityRefusals.NoSuchShare;
+        }
+
+        var mayUseShare = by.Organisation == centre || EditsForOrganiser(by);
+        return mayUseShare ? null : ActivityRefusals.ShareOfOthers;
+    }
+
+    private bool IsPartyTooLarge(Pool pool, Registration registration) => registration.Party > Rules.LargestParty || !pool.CanEverFit(registration);
+
+    private bool EditsForOrganiser(Caller by) => ForOrganisers(by) is null;
 
     /// <summary>
     /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
@@ -115,13 +193,30 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var (then, pool) = (who with { Party = party }, Seats.Of(who.Mode));
-        return !IsExpected(who, now) ? ActivityRefusals.RegistrationOver
-            : !IsRegistrationOpen || pool is null ? ActivityRefusals.NotOpen
-            : party > Rules.LargestParty || !pool.CanEverFit(then) ? ActivityRefusals.PartyTooLarge
-            : who.HasSeats && party > who.Party && !HasRoomToGrow(pool, who, then) ? ActivityRefusals.GroupFull
-            : Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(SeatAllocation.Nothing(Seats).Put(then), SeatCause.Withdrawal)
-                : SeatAllocation.Nothing(Seats).Put(then));
+        if (!IsExpected(who, now))
+        {
+            return ActivityRefusals.RegistrationOver;
+        }
+
+        if (!IsRegistrationOpen || Seats.Of(who.Mode) is not { } pool)
+        {
+            return ActivityRefusals.NotOpen;
+        }
+
+        var resized = who with { Party = party };
+        if (IsPartyTooLarge(pool, resized))
+        {
+            return ActivityRefusals.PartyTooLarge;
+        }
+
+        var needsMoreSeats = who.HasSeats && party > who.Party;
+        if (needsMoreSeats && !HasRoomToGrow(pool, who, resized))
+        {
+            return ActivityRefusals.GroupFull;
+        }
+
+        var allocation = SeatAllocation.Nothing(Seats).Put(resized);
+        return Recorded(IsTaking(now) ? Giving(now).FillFreeSeats(allocation, SeatCause.Withdrawal) : allocation);
     }
 
     /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
@@ -301,16 +396,6 @@ internal sealed partial record Activity
         Earlier(now.AddDays(Rules.ChoiceDays), Schedule.NextStart(now) ?? Times.Ends);
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset? other) => other < one ? other.Value : one;
-
-    private Refusal? CannotTake(Caller by, Registration who, DateTimeOffset now) =>
-        // organisers can add people who arrive without a registration
-        !TakesSignUps(now) && !(IsRegistrationOpen && ForOrganisers(by) is null) ? ActivityRefusals.NotOpen
-        : Facts!.Profile.SignUpUrl is not null && ForOrganisers(by) is not null && !IsCoOrganiser(by) ? ActivityRefusals.NotOpen
-        : Seats.Of(who.Mode) is not { } pool ? ActivityRefusals.NoSuchMode
-        : who.Party > Rules.LargestParty || !pool.CanEverFit(who) ? ActivityRefusals.PartyTooLarge
-        : who.ShareOf is { } share && pool.Plan.Shares.All(it => it.Centre != share) ? ActivityRefusals.NoSuchShare
-        : who.ShareOf is { } centre && by.Organisation != centre && ForOrganisers(by) is not null ? ActivityRefusals.ShareOfOthers
-        : null;
 
     /// <summary>Cancels registrations whose offer expired. Those that did not choose in time are kept or lose their seats, as announced to them.</summary>
     private ImmutableArray<ActivityEvent> ExpireDue(DateTimeOffset now)

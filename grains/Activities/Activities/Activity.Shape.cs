@@ -74,11 +74,10 @@ internal sealed partial record Activity
         var hasOtherDays = schedule.Value is { } facts
             && !PlannedDays.Meetings(facts.Times, facts.Programme).SequenceEqual(Schedule.Meetings);
         var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHalt.None;
-        var reshapes = shape.To != Shape
-            || shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null }
-            || (change.Programme is not null && schedule.Value?.Times != Times)
-            || (IsPublic && seats is not null && TakesSeats(seats))
-            || (isExplained && (hasOtherPlace || hasOtherDays));
+        var isExplainedMove = isExplained && (hasOtherPlace || hasOtherDays);
+        var setsTimes = shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null };
+        var programmeMovesTimes = change.Programme is not null && schedule.Value?.Times != Times;
+        var reshapes = shape.To != Shape || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
         if (!reshapes)
         {
             var edited = Change(by, basedOn, change, context, now).Then(FollowAccess);
@@ -92,6 +91,8 @@ internal sealed partial record Activity
             .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now))
             .Then(events => change.RemovesReason ? With(events).CorrectReason(reasonHash, now) : Decision.AlreadySo)
             .Then(FollowAccess);
+
+        bool TakesSeatsAway() => IsPublic && seats is not null && TakesSeats(seats);
 
         Decision<ActivityEvent> FollowAccess(ImmutableArray<ActivityEvent> events)
         {

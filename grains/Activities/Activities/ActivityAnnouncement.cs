@@ -28,7 +28,8 @@ internal static partial class ActivityAnnouncement
     public static UpdateText Of(
         Activity of, IReadOnlyList<string> organisers, string? reason, string? house = null, DateOnly[]? inDoubt = null)
     {
-        var (words, profile) = (new AnnouncementWords(of.Facts!.Profile.Language), of.Facts.Profile);
+        var profile = of.Facts!.Profile;
+        AnnouncementWords words = new(profile.Language);
         var place = house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
         var heading = of.Halt switch
         {
@@ -36,20 +37,25 @@ internal static partial class ActivityAnnouncement
             ActivityHalt.Postponed => $"{words.Postponed}: {profile.Title}",
             _ => profile.Title,
         };
+        var time = of.Halt == ActivityHalt.Postponed ? null : words.TimeOf(of.Times);
+        var organisersLabel = organisers.Count == 1 ? words.Organiser : words.Organisers;
+        var signUp = of.IsRegistrationOpen ? words.IsOpenUntil(of.Facts.SignUpUntil) : null;
+        var summary = (profile.Summary ?? "").Split('\n').Select(Line);
+        var link = profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null;
         string?[] paragraphs =
         [
             Labelled(words.RingFirst, words.Days(inDoubt ?? [])),
             Different(of, words),
             of.Reshaping is null ? null : Labelled(words.Reason, reason),
             $"{words.Kind(profile.Kind)}.",
-            of.Halt == ActivityHalt.Postponed ? null : Labelled(words.When, words.TimeOf(of.Times)),
+            Labelled(words.When, time),
             Labelled(words.CourseDays, DaysOf(of, words)),
             Labelled(words.Where, Place(of.Format, place, words)),
-            Labelled(organisers.Count == 1 ? words.Organiser : words.Organisers, words.Enumerate(organisers)),
+            Labelled(organisersLabel, words.Enumerate(organisers)),
             Labelled(words.Price, profile.Price),
-            of.IsRegistrationOpen ? words.IsOpenUntil(of.Facts.SignUpUntil) : null,
-            .. (profile.Summary ?? "").Split('\n').Select(Line),
-            profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null,
+            signUp,
+            .. summary,
+            link,
         ];
         return new(profile.Language, WrittenText.Title(heading), $"{string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)))}\n");
     }

@@ -61,27 +61,43 @@ internal static class ActivityDraft
     public static (string? Meeting, Refusal? Refusal) MeetingOf(string? given, string? was) =>
         given is null ? (was, null) : given.Length == 0 ? (null, null) : HttpUrl.Is(given) ? (given, null) : (was, ActivityRefusals.NotAnAddress);
 
-    public static Refusal? Check(ActivityProfile profile) =>
-        !OneLine.Is(profile.Title) || (profile.Place is { } place && !OneLine.Is(place)) ? ActivityRefusals.NotOneLine
-        : !Activity.Languages.Contains(profile.Language) ? ActivityRefusals.UnknownLanguage
-        : profile.Series is { } series && !IdShape.IsSlug(series) ? ActivityRefusals.NotASeries
-        : profile.Url is { } url && !HttpUrl.Is(url) ? ActivityRefusals.NotAnAddress
-        : profile.SignUpUrl is { } signUp && !HttpUrl.Is(signUp) ? ActivityRefusals.NotASignUpAddress
-        : profile.Price is { } price && !OneLine.Is(price) ? ActivityRefusals.NotOneLine
-        : !profile.Topics.All(it => RecoveryTopic.Keys.Contains(it)) ? ActivityRefusals.UnknownTopic
-        : null;
+    public static Refusal? Check(ActivityProfile profile) => profile switch
+    {
+        _ when !OneLine.Is(profile.Title) => ActivityRefusals.NotOneLine,
+        { Place: { } place } when !OneLine.Is(place) => ActivityRefusals.NotOneLine,
+        _ when !Activity.Languages.Contains(profile.Language) => ActivityRefusals.UnknownLanguage,
+        { Series: { } series } when !IdShape.IsSlug(series) => ActivityRefusals.NotASeries,
+        { Url: { } url } when !HttpUrl.Is(url) => ActivityRefusals.NotAnAddress,
+        { SignUpUrl: { } url } when !HttpUrl.Is(url) => ActivityRefusals.NotASignUpAddress,
+        { Price: { } price } when !OneLine.Is(price) => ActivityRefusals.NotOneLine,
+        _ when profile.Topics.Any(it => !RecoveryTopic.Keys.Contains(it)) => ActivityRefusals.UnknownTopic,
+        _ => null,
+    };
 
     /// <summary>Checks that exactly the modes of the format have seats, and that the shares are possible.</summary>
     public static Refusal? Check(PlannedSeats seats, ActivityFormat format, ImmutableArray<OrganisationId> organisers, PlannedTime times)
     {
+        var plannedModes = (Physical: seats.Physical is not null, Digital: seats.Digital is not null);
+        var modesOfFormat = (Physical: format != ActivityFormat.Digital, Digital: format != ActivityFormat.Physical);
+        if (plannedModes != modesOfFormat)
+        {
+            return ActivityRefusals.PoolsDoNotFit;
+        }
+
         PoolPlan[] pools = [.. new[] { seats.Physical, seats.Digital }.OfType<PoolPlan>()];
-        var shares = pools.Any(it => !it.Shares.IsEmpty);
-        return (seats.Physical is not null) != (format != ActivityFormat.Digital) || (seats.Digital is not null) != (format != ActivityFormat.Physical)
-            ? ActivityRefusals.PoolsDoNotFit
-            : pools.Any(it => it.Capacity < 1) ? ActivityRefusals.NoSeats
-            : pools.Any(it => !AreShares(it, organisers)) ? ActivityRefusals.SharesTooLarge
-            : shares && (seats.SharesUntil is null || seats.SharesUntil >= times.Starts) ? ActivityRefusals.SharesWithoutDate
-            : null;
+        if (pools.Any(it => it.Capacity < 1))
+        {
+            return ActivityRefusals.NoSeats;
+        }
+
+        if (pools.Any(it => !AreShares(it, organisers)))
+        {
+            return ActivityRefusals.SharesTooLarge;
+        }
+
+        var hasShares = pools.Any(it => !it.Shares.IsEmpty);
+        var sharesLastUntilStart = seats.SharesUntil is null || seats.SharesUntil >= times.Starts;
+        return hasShares && sharesLastUntilStart ? ActivityRefusals.SharesWithoutDate : null;
     }
 
     public static Refusal? Check(SeatRules rules) =>

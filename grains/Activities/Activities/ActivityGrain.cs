@@ -379,10 +379,23 @@ internal sealed partial class ActivityGrain(
     private static PictureId? PictureOf(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
     /// <summary>Says which new picture or offering does not exist, or is not for the caller.</summary>
-    private async Task<Refusal?> Missing(Caller by, PictureId? named, OfferingId? of, CancellationToken cancellation) =>
-        named is { Value.Length: > 0 } picture && picture != Journal.Durable.State.Facts?.Profile.Picture
-            && ((await GrainFactory.Picture(picture).Get(cancellation)).Value is not { } found || !by.MayEditFor(found.Owner)) ? ActivityRefusals.NoSuchPicture
-        : of is { } offering && offering != Journal.Durable.State.Facts?.Profile.Offering
-            && !(await GrainFactory.Offering(offering).Get(by, cancellation)).Succeeded ? ActivityRefusals.NoSuchOffering
-        : null;
+    private async Task<Refusal?> Missing(Caller by, PictureId? picture, OfferingId? offering, CancellationToken cancellation)
+    {
+        if (PictureOf(picture) is { } pictureId && pictureId != Journal.Durable.State.Facts?.Profile.Picture)
+        {
+            var found = await GrainFactory.Picture(pictureId).Get(cancellation);
+            if (found.Value is null || !by.MayEditFor(found.Value.Owner))
+            {
+                return ActivityRefusals.NoSuchPicture;
+            }
+        }
+
+        if (offering is { } offeringId && offeringId != Journal.Durable.State.Facts?.Profile.Offering)
+        {
+            var found = await GrainFactory.Offering(offeringId).Get(by, cancellation);
+            return found.Succeeded ? null : ActivityRefusals.NoSuchOffering;
+        }
+
+        return null;
+    }
 }

@@ -114,18 +114,24 @@ internal sealed class SelectedAgenda(
                 .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),
         ];
 
-    private ImmutableArray<PlacedActivity> Activities() =>
-    [
-        .. (selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct())
-            .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
-            .Where(access.Admits)
-            .Where(activity => activity.HasCentre || criteria.Any(it => it.AdmitsMembers))
-            .Where(activity => criteria.All(it => Meets(activity, it)))
-            .Where(it => HasWords(it.View.Id.Value) || (it.Offering is { } offering && HasWords(offering.Id.Value)))
-            .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
-            .Where(it => selection.Sought is null or Sought.JustCome || (it.Offering is { } offering && IsSought(offering))
-                || (selection.Sought == Sought.Relatives && Meets(it, forRelatives))),
-    ];
+    private ImmutableArray<PlacedActivity> Activities()
+    {
+        var ofCentres = selection.Centres.IsEmpty ? sources.Activities : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct();
+        return
+        [
+            .. ofCentres
+                .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
+                .Where(access.Admits)
+                .Where(activity => activity.HasCentre || criteria.Any(it => it.AdmitsMembers))
+                .Where(activity => criteria.All(it => Meets(activity, it)))
+                .Where(HasWords)
+                .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
+                .Where(IsSought),
+        ];
+    }
+
+    private bool HasWords(PlacedActivity activity) =>
+        HasWords(activity.View.Id.Value) || (activity.Offering is { } offering && HasWords(offering.Id.Value));
 
     private bool HasWords(string id) => withWords?.Contains(id) ?? true;
 
@@ -137,13 +143,30 @@ internal sealed class SelectedAgenda(
         _ => true,
     };
 
-    private bool IsWanted(Occurrence occurrence) =>
-        !(selection.IsFromNow && (occurrence.Ends <= now || occurrence.Activity?.State is ActivityState.Held or ActivityState.Reported))
-        && !(occurrence.Starts < selection.Selection.From && occurrence.Ends <= selection.Selection.From)
-        && !(occurrence.Starts >= selection.Selection.To)
-        && !(selection.WithoutCancelled && occurrence.IsCancelled)
-        && (selection.WithRoughTimes || occurrence.Precision != TimePrecision.Rough)
-        && (selection.Sought != Sought.JustCome || occurrence.IsForAnybody);
+    /// <summary>Whether one can just come is decided for each occurrence, in <see cref="IsWanted"/>.</summary>
+    private bool IsSought(PlacedActivity activity) => selection.Sought switch
+    {
+        null or Sought.JustCome => true,
+        _ when activity.Offering is { } offering && IsSought(offering) => true,
+        Sought.Relatives => Meets(activity, forRelatives),
+        _ => false,
+    };
+
+    private bool IsWanted(Occurrence occurrence)
+    {
+        var isOver = occurrence.Ends <= now || occurrence.Activity?.State is ActivityState.Held or ActivityState.Reported;
+        var isBeforePeriod = occurrence.Starts < selection.Selection.From && occurrence.Ends <= selection.Selection.From;
+        var isAfterPeriod = occurrence.Starts >= selection.Selection.To;
+        return selection switch
+        {
+            _ when isBeforePeriod || isAfterPeriod => false,
+            { IsFromNow: true } when isOver => false,
+            { WithoutCancelled: true } when occurrence.IsCancelled => false,
+            { WithRoughTimes: false } when occurrence.Precision == TimePrecision.Rough => false,
+            { Sought: Sought.JustCome } => occurrence.IsForAnybody,
+            _ => true,
+        };
+    }
 
     /// <summary>A later page begins at the day of its cursor, so that it costs as much as the first.</summary>
     private IEnumerable<Occurrence> InPeriod(ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, AgendaCursor? after)

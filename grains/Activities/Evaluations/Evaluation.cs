@@ -48,22 +48,54 @@ internal sealed record Evaluation
     public Decision<EvaluationEvent> Plan(ActivityStanding standing, int basedOn, EvaluationPlan plan, string language, DateTimeOffset now)
     {
         ImmutableArray<EvaluationQuestion> questions = [.. plan.Questions.Select(it => QuestionOf(it, language)).OfType<EvaluationQuestion>()];
-        var (until, refused) = Oslo.InstantOf(plan.Until);
-        var refusal = standing.NotArranging
-            ?? (basedOn != Version ? EvaluationRefusals.Stale(Version)
-                : IsClosed ? EvaluationRefusals.Closed
-                : questions.IsEmpty || questions.Length != plan.Questions.Length || questions.DistinctBy(it => it.Key).Count() != questions.Length
-                    ? EvaluationRefusals.NotQuestions
-                : plan.HiddenBelow is < 3 or > 100 ? EvaluationRefusals.OutOfReach
-                : standing.IsCommissioned && plan.HiddenBelow < LeastForService ? EvaluationRefusals.TooFewForService
-                : refused ?? PlannedQuestionFields.All.CheckEach(plan.Questions, [])
-                ?? (until <= now ? EvaluationRefusals.UntilToCome
-                    : Answered > 0 && !(questions.SequenceEqual(Questions) && plan.HiddenBelow == ThresholdFor(standing)) ? EvaluationRefusals.HasAnswers
-                    : null));
-        return refusal is not null ? refusal
-            : questions.SequenceEqual(Questions) && (until, plan.HiddenBelow) == (Until, HiddenBelow) ? Decision.AlreadySo
-            : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
+        var (until, timeRefusal) = Oslo.InstantOf(plan.Until);
+        var refusal = CheckCanBePlanned(standing, basedOn)
+            ?? CheckQuestions(plan, questions)
+            ?? CheckThreshold(standing, plan.HiddenBelow)
+            ?? timeRefusal
+            ?? PlannedQuestionFields.All.CheckEach(plan.Questions, []);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        if (until <= now)
+        {
+            return EvaluationRefusals.UntilToCome;
+        }
+
+        var keepsQuestions = questions.SequenceEqual(Questions);
+        var changesOnlyDeadline = keepsQuestions && plan.HiddenBelow == ThresholdFor(standing);
+        if (Answered > 0 && !changesOnlyDeadline)
+        {
+            return EvaluationRefusals.HasAnswers;
+        }
+
+        var isUnchanged = keepsQuestions && until == Until && plan.HiddenBelow == HiddenBelow;
+        return isUnchanged ? Decision.AlreadySo : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
     }
+
+    private Refusal? CheckCanBePlanned(ActivityStanding standing, int basedOn) => standing switch
+    {
+        { NotArranging: { } refusal } => refusal,
+        _ when basedOn != Version => EvaluationRefusals.Stale(Version),
+        _ when IsClosed => EvaluationRefusals.Closed,
+        _ => null,
+    };
+
+    private static Refusal? CheckQuestions(EvaluationPlan plan, ImmutableArray<EvaluationQuestion> valid)
+    {
+        var hasInvalidQuestion = valid.Length != plan.Questions.Length;
+        var hasDuplicateKey = valid.DistinctBy(it => it.Key).Count() != valid.Length;
+        return valid.IsEmpty || hasInvalidQuestion || hasDuplicateKey ? EvaluationRefusals.NotQuestions : null;
+    }
+
+    private static Refusal? CheckThreshold(ActivityStanding standing, int hiddenBelow) => hiddenBelow switch
+    {
+        < 3 or > 100 => EvaluationRefusals.OutOfReach,
+        < LeastForService when standing.IsCommissioned => EvaluationRefusals.TooFewForService,
+        _ => null,
+    };
 
     /// <summary>Opens the usual evaluation, unless the organisers have one.</summary>
     public Decision<EvaluationEvent> PlanUsual(ActivityStanding standing, ActivityView activity, DateTimeOffset now) =>

@@ -134,11 +134,23 @@ internal sealed partial record Update
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="hashes">The hashes of all that it ever wrote, without those that are erased already.</param>
     /// <param name="now">The current time.</param>
-    public Decision<UpdateEvent> RedactComments(UpdateViewer who, OrganisationId? centre, ImmutableArray<string> hashes, DateTimeOffset now) =>
-        (Hidden(who) ?? (centre is { } writer && who.By.MayEditFor(writer) ? null : ForOwner(who))) is { } refusal ? refusal
-        : Comments.Any(it => (centre is null || it.Centre == centre) && !hashes.Contains(it.Hash)) ? UpdateRefusals.WrittenMeanwhile
-        : hashes.IsEmpty ? Decision.AlreadySo
-        : TextsRedacted.Comments(hashes, now);
+    public Decision<UpdateEvent> RedactComments(UpdateViewer who, OrganisationId? centre, ImmutableArray<string> hashes, DateTimeOffset now)
+    {
+        var erasesOwnComments = centre is { } author && who.By.MayEditFor(author);
+        var refusal = erasesOwnComments ? Hidden(who) : ForOwner(who);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var comments = Comments.Where(it => centre is null || it.Centre == centre);
+        if (comments.Any(it => !hashes.Contains(it.Hash)))
+        {
+            return UpdateRefusals.WrittenMeanwhile;
+        }
+
+        return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.Comments(hashes, now);
+    }
 
     private static Refusal? ForCentre(UpdateViewer who, OrganisationId centre) =>
         who.By.Organisation != centre && !who.By.IsOperator ? UpdateRefusals.NotYourCentre

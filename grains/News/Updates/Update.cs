@@ -92,9 +92,16 @@ internal sealed partial record Update
     public bool Concerns(Caller by) => State != UpdateState.Unknown && Concerns(by, Owner, Others, Imported is not null);
 
     /// <summary>The same for a row of a list.</summary>
-    public static bool Concerns(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported) =>
-        (by.MayReadFor(owner) && (by.MayReadUpdates() || (isImported && by.MayReadImports())))
-        || (by.MayReadInvitations() && others.Any(it => it.Id != owner && by.MayReadFor(it.Id)));
+    public static bool Concerns(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported)
+    {
+        var readsForOwner = by.MayReadFor(owner) && (by.MayReadUpdates() || (isImported && by.MayReadImports()));
+        if (readsForOwner)
+        {
+            return true;
+        }
+
+        return by.MayReadInvitations() && others.Any(it => it.Id != owner && by.MayReadFor(it.Id));
+    }
 
     /// <summary>Why the caller cannot see the update; null if they can.</summary>
     public Refusal? Hidden(UpdateViewer who) => State switch
@@ -110,90 +117,135 @@ internal sealed partial record Update
     };
 
     public Decision<UpdateEvent> Draft(
-        UpdateViewer who, UpdateDraft draft, ContentHashes said, UpdateContext facts, DateTimeOffset now, Provenance? source = null)
+        UpdateViewer who, UpdateDraft draft, ContentHashes hashes, UpdateContext context, DateTimeOffset now, Provenance? source = null)
     {
-        var by = who.By;
-        var refusal = State != UpdateState.Unknown ? Hidden(who) ?? UpdateRefusals.Exists
-            : by.Organisation == draft.Owner && !by.MayEditFor(draft.Owner) ? CommonRefusals.NotAnEditor
-            : !by.MayEditFor(draft.Owner) ? UpdateRefusals.NotTheOwner
-            : draft.FirstPublished is not null && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed
-            : facts.NotCentres.Contains(draft.Owner) || (facts.IsOfMember && said.Networks.IsEmpty) ? UpdateRefusals.OwnerNotACentre
-            : draft.Invite.Contains(draft.Owner) || draft.InviteMembers.Contains(draft.Owner) ? UpdateRefusals.OwnerInvited
-            : UpdateContentRules.Check(draft.Content, draft.RequiresBody) ?? UpdateContentFields.All.Check(draft.Content)
-                ?? CheckOriginalDate(said, now) ?? CheckMembers(said) ?? facts.Check(by);
+        if (State != UpdateState.Unknown)
+        {
+            return Hidden(who) ?? UpdateRefusals.Exists;
+        }
+
+        var refusal = CheckAuthor(who.By, draft)
+            ?? CheckPublishers(draft, context)
+            ?? CheckNewContent(draft, hashes, now)
+            ?? context.Check(who.By);
         if (refusal is not null)
         {
             return refusal;
         }
 
+        var firstPublished = draft.FirstPublished?.ToUniversalTime();
         List<UpdateEvent> events =
         [
-            new UpdateDrafted(draft.Owner, said, draft.FirstPublished?.ToUniversalTime(), now, source, OfMember: facts.IsOfMember ? true : null),
+            new UpdateDrafted(draft.Owner, hashes, firstPublished, now, source, OfMember: context.IsOfMember ? true : null),
             .. Invitations(draft.Invite, draft.InviteMembers),
         ];
 
         if (draft.PublishAt is { } moment)
         {
-            var at = TimeOf(moment, now);
-            if (at.Refusal is not null)
+            var scheduled = TimeOf(moment, now);
+            if (scheduled.Refusal is not null)
             {
-                return at.Refusal;
+                return scheduled.Refusal;
             }
 
-            events.Add(new PublicationScheduled(at.Time));
+            events.Add(new PublicationScheduled(scheduled.Time));
         }
         else if (draft.Publish)
         {
-            events.Add(PublicationOf(said, draft.FirstPublished?.ToUniversalTime(), now));
+            events.Add(PublicationOf(hashes, firstPublished, now));
         }
 
         return events.ToImmutableArray();
     }
 
+    private static Refusal? CheckAuthor(Caller by, UpdateDraft draft)
+    {
+        if (!by.MayEditFor(draft.Owner))
+        {
+            return by.Organisation == draft.Owner ? CommonRefusals.NotAnEditor : UpdateRefusals.NotTheOwner;
+        }
+
+        var isBackdated = draft.FirstPublished is not null;
+        return isBackdated && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed : null;
+    }
+
+    private static Refusal? CheckPublishers(UpdateDraft draft, UpdateContext context)
+    {
+        if (context.NotCentres.Contains(draft.Owner))
+        {
+            return UpdateRefusals.OwnerNotACentre;
+        }
+
+        // A member organisation publishes only within networks.
+        if (context.IsOfMember && draft.Content.Networks.IsEmpty)
+        {
+            return UpdateRefusals.OwnerNotACentre;
+        }
+
+        var invitesOwner = draft.Invite.Contains(draft.Owner) || draft.InviteMembers.Contains(draft.Owner);
+        return invitesOwner ? UpdateRefusals.OwnerInvited : null;
+    }
+
+    private Refusal? CheckNewContent(UpdateDraft draft, ContentHashes hashes, DateTimeOffset now) =>
+        UpdateContentRules.Check(draft.Content, draft.RequiresBody)
+        ?? UpdateContentFields.All.Check(draft.Content)
+        ?? CheckOriginalDate(hashes, now)
+        ?? CheckMembersOnlyHasNetwork(hashes);
+
     /// <param name="who">The caller.</param>
     /// <param name="change">The requested change.</param>
-    /// <param name="said">The content after it.</param>
+    /// <param name="hashes">The content after it.</param>
     /// <param name="content">The same with its texts.</param>
-    /// <param name="facts">Facts from other grains.</param>
+    /// <param name="context">Facts from other grains.</param>
     /// <param name="now">The current time.</param>
     /// <param name="replaced">Files to erase, because only earlier versions have them; null for none.</param>
     public Decision<UpdateEvent> Revise(
-        UpdateViewer who, UpdateChange change, ContentHashes said, UpdateContent content, UpdateContext facts, DateTimeOffset now,
+        UpdateViewer who, UpdateChange change, ContentHashes hashes, UpdateContent content, UpdateContext context, DateTimeOffset now,
         ReplacedAttachments? replaced = null)
     {
-        if ((ForOwner(who) ?? UpdateContentRules.Check(content, change.RequiresBody) ?? CheckMembers(said) ?? CheckOriginalDate(said, now)
-            ?? CheckNetworks(said) ?? CheckAudience(said) ?? CheckRedacted(change, said) ?? facts.Check(who.By)) is { } refusal)
+        var refusal = ForOwner(who) ?? CheckRevisedContent(change, hashes, content, now) ?? context.Check(who.By);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        var invite = (change.Invite ?? []).Distinct().Where(it => Others.All(other => other.Id != it)).ToImmutableArray();
+        var centres = (change.Invite ?? []).Distinct().Where(it => Others.Of(it) is null).ToImmutableArray();
         var members = change.InviteMembers.RemoveAll(it => Others.Of(it) is not null);
-        UpdateEvent[] invited = [.. Invitations(invite, members)];
-        if (invite.Contains(Owner) || members.Contains(Owner))
+        if (centres.Contains(Owner) || members.Contains(Owner))
         {
             return UpdateRefusals.OwnerInvited;
         }
 
+        UpdateEvent[] invited = [.. Invitations(centres, members)];
         if (Imported is not null && invited.Length > 0)
         {
             return UpdateRefusals.ImportedNotJoint;
         }
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
-        UpdateEvent[] written = said.Equals(Said) ? [] : [WritingOf(said, now, kind)];
+        UpdateEvent[] written = hashes.Equals(Said) ? [] : [WritingOf(hashes, now, kind)];
         UpdateEvent[] erased = replaced is null || replaced.Attached.IsEmpty ? []
             : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
-        return (State, Events: ImmutableArray.Create([.. written, .. invited, .. erased])) switch
+        ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
+        var changesAcceptedText = Accepted.Any() && !hashes.SaysTheSame(Said);
+        return State switch
         {
-            (UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
-            (UpdateState.Merged, _) => UpdateRefusals.IsMerged,
-            (_, { IsEmpty: true }) => Decision.AlreadySo,
+            UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
+            UpdateState.Merged => UpdateRefusals.IsMerged,
+            _ when events.IsEmpty => Decision.AlreadySo,
             _ when IsPublicSoon && !who.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
-            _ when change.IsKindUndecided && Accepted.Any() && !said.SaysTheSame(Said) => UpdateRefusals.KindUndecided,
-            var (_, events) => events,
+            _ when changesAcceptedText && change.IsKindUndecided => UpdateRefusals.KindUndecided,
+            _ => events,
         };
     }
+
+    private Refusal? CheckRevisedContent(UpdateChange change, ContentHashes hashes, UpdateContent content, DateTimeOffset now) =>
+        UpdateContentRules.Check(content, change.RequiresBody)
+        ?? CheckMembersOnlyHasNetwork(hashes)
+        ?? CheckOriginalDate(hashes, now)
+        ?? CheckNetworks(hashes)
+        ?? CheckAudience(hashes)
+        ?? CheckRedacted(change, hashes);
 
     /// <summary>The event that gives the update this content.</summary>
     public UpdateEvent WritingOf(ContentHashes said, DateTimeOffset now, UpdateChangeKind? kind = null)
@@ -288,23 +340,32 @@ internal sealed partial record Update
     public bool IsRedacted(string hash) => ErasedDrafts.Contains(hash) || Redactions.Any(it => it.Hashes.Contains(hash));
 
     /// <summary>The names of the fields that have changed, as the API has them.</summary>
-    public ImmutableArray<string> ChangedSince(Update before) =>
-    [
-        .. Said.Texts.Union(before.Said.Texts).Except(Said.Texts.Intersect(before.Said.Texts)).Select(it => $"texts.{it.Language}").Distinct(),
-        .. Said.Topics.SequenceEqual(before.Said.Topics) ? [] : new[] { "topics" },
-        .. Said.Tags.SequenceEqual(before.Said.Tags) ? [] : new[] { "tags" },
-        .. Said.Networks.SequenceEqual(before.Said.Networks) ? [] : new[] { "networks" },
-        .. Said.Audience == before.Said.Audience ? [] : new[] { "audience" },
-        .. Said.Picture == before.Said.Picture ? [] : new[] { "picture" },
-        .. (Said.Gallery ?? []).SequenceEqual(before.Said.Gallery ?? []) ? [] : new[] { "pictures" },
-        .. Said.AllFiles.SequenceEqual(before.Said.AllFiles) ? Said.Attached == before.Said.Attached ? [] : new[] { "media" } : new[] { "files" },
-        .. Said.OriginalDate == before.Said.OriginalDate ? [] : new[] { "originalDate" },
-        .. Said.Material == before.Said.Material ? [] : new[] { "material" },
-        .. Others.Except(before.Others).Select(it => it.IsMember ? $"members.{it.Id}" : $"centres.{it.Id}"),
-        .. State == before.State ? [] : new[] { "state" },
-        .. PublishAt == before.PublishAt ? [] : new[] { "publishAt" },
-        .. Redactions.Length == before.Redactions.Length ? [] : new[] { "redactions" },
-    ];
+    public ImmutableArray<string> ChangedSince(Update before)
+    {
+        var old = before.Said;
+        var changedTexts = Said.Texts.Except(old.Texts).Concat(old.Texts.Except(Said.Texts));
+        var changedConsents = Others.Except(before.Others);
+        var hasOtherFiles = !Said.AllFiles.SequenceEqual(old.AllFiles);
+        (string Name, bool HasChanged)[] fields =
+        [
+            .. changedTexts.Select(it => ($"texts.{it.Language}", true)).Distinct(),
+            ("topics", !Said.Topics.SequenceEqual(old.Topics)),
+            ("tags", !Said.Tags.SequenceEqual(old.Tags)),
+            ("networks", !Said.Networks.SequenceEqual(old.Networks)),
+            ("audience", Said.Audience != old.Audience),
+            ("picture", Said.Picture != old.Picture),
+            ("pictures", !(Said.Gallery ?? []).SequenceEqual(old.Gallery ?? [])),
+            ("files", hasOtherFiles),
+            ("media", !hasOtherFiles && Said.Attached != old.Attached),
+            ("originalDate", Said.OriginalDate != old.OriginalDate),
+            ("material", Said.Material != old.Material),
+            .. changedConsents.Select(it => (it.IsMember ? $"members.{it.Id}" : $"centres.{it.Id}", true)),
+            ("state", State != before.State),
+            ("publishAt", PublishAt != before.PublishAt),
+            ("redactions", Redactions.Length != before.Redactions.Length),
+        ];
+        return [.. fields.Where(it => it.HasChanged).Select(it => it.Name)];
+    }
 
     public Update With(UpdateEvent change) => External is null ? Apply(change) : Apply(change) with { External = External.With(change) };
 
@@ -369,7 +430,7 @@ internal sealed partial record Update
     };
 
     /// <summary>Checks the resulting content, because another change may have come first.</summary>
-    private static Refusal? CheckMembers(ContentHashes said) =>
+    private static Refusal? CheckMembersOnlyHasNetwork(ContentHashes said) =>
         said is { Audience: Audience.Members, Networks.IsEmpty: true } ? UpdateRefusals.MembersOfNothing : null;
 
     /// <summary>

@@ -7,7 +7,7 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Updates;
 
 /// <summary>Facts from other grains that an update needs for a decision.</summary>
-/// <param name="NotCentres">The owner and invited organisations that are not centres.</param>
+/// <param name="NotCentres">The owner and invited organisations that are not centres. An owner that is a member organisation is left out.</param>
 /// <param name="NotNetworks">The named networks that do not exist.</param>
 internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<NetworkId> NotNetworks)
 {
@@ -32,16 +32,20 @@ internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, 
     /// <summary>True if the owner does not have one of the requested files.</summary>
     public bool LacksFile { get; init; }
 
-    /// <summary>The refusal; null if there is none. Operators may import updates of networks that have ended, and of former members.</summary>
-    public Refusal? Check(Caller by) =>
-        !NotCentres.IsEmpty ? UpdateRefusals.NotCentres(string.Join(", ", NotCentres))
-        : !NotNetworks.IsEmpty ? UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks))
-        : LacksMember ? MemberRefusals.NotInvitable
-        : LacksPicture ? UpdateRefusals.NoSuchPicture
-        : LacksFile ? UpdateRefusals.NoSuchFile
-        : by.IsOperator ? null
-        : !Closed.IsEmpty ? UpdateRefusals.NetworkClosed(string.Join(", ", Closed))
-        : !Foreign.IsEmpty ? UpdateRefusals.NotAMember(string.Join(", ", Foreign))
-        : IsOfMember && IsForCentresOnly ? NetworkRefusals.CentresOnly
-        : null;
+    /// <summary>Checks that everything named exists, and that the owner may post in the networks.</summary>
+    public Refusal? Check(Caller by) => this switch
+    {
+        { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", NotCentres)),
+        { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks)),
+        { LacksMember: true } => MemberRefusals.NotInvitable,
+        { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
+        { LacksFile: true } => UpdateRefusals.NoSuchFile,
+
+        // Operators may import updates of networks that have ended, and of former members.
+        _ when by.IsOperator => null,
+        { Closed.IsEmpty: false } => UpdateRefusals.NetworkClosed(string.Join(", ", Closed)),
+        { Foreign.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", Foreign)),
+        { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
+        _ => null,
+    };
 }

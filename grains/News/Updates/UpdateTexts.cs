@@ -27,24 +27,24 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     }
 
     /// <summary>The content after a change. Omitted fields stay the same.</summary>
-    /// <param name="said">The content before it.</param>
+    /// <param name="before">The content before it.</param>
     /// <param name="change">The change.</param>
     /// <param name="attached">The new files and links; null if they stay.</param>
     /// <param name="pictured">The new pictures; null if they stay.</param>
     public static ContentHashes Changed(
-        ContentHashes said, UpdateChange change, ContentHashes? attached = null, ContentHashes? pictured = null) => new(
-        change.Texts?.Hashes() ?? said.Texts,
-        change.Topics is { } topics ? [.. topics.Distinct()] : said.Topics,
-        change.Tags is { } tags ? [.. tags.Distinct()] : said.Tags,
-        change.Networks is { } networks ? [.. networks.Distinct()] : said.Networks,
-        change.Audience ?? said.Audience,
-        (pictured ?? said).Picture,
-        attached is null ? said.Files : attached.Files,
-        attached is null ? said.Attached : attached.Attached,
-        change.MaterialFrom(said.Material))
+        ContentHashes before, UpdateChange change, ContentHashes? attached = null, ContentHashes? pictured = null) => before with
     {
-        OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? said.OriginalDate,
-        Gallery = (pictured ?? said).Gallery,
+        Texts = change.Texts?.Hashes() ?? before.Texts,
+        Topics = change.Topics is { } topics ? [.. topics.Distinct()] : before.Topics,
+        Tags = change.Tags is { } tags ? [.. tags.Distinct()] : before.Tags,
+        Networks = change.Networks is { } networks ? [.. networks.Distinct()] : before.Networks,
+        Audience = change.Audience ?? before.Audience,
+        Picture = (pictured ?? before).Picture,
+        Gallery = (pictured ?? before).Gallery,
+        Files = (attached ?? before).Files,
+        Attached = (attached ?? before).Attached,
+        Material = change.MaterialFrom(before.Material),
+        OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? before.OriginalDate,
     };
 
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>

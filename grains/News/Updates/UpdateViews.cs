@@ -12,35 +12,41 @@ internal static class UpdateViews
     /// <summary>The view of a state for a caller.</summary>
     public static async Task<UpdateView> Of(UpdateId id, Versioned<Update> of, Caller by, string stream, UpdateTexts texts, CancellationToken cancellation)
     {
-        var it = of.State;
-        var isFull = it.Concerns(by);
+        var update = of.State;
+        var isFull = update.Concerns(by);
+        var isForOwner = isFull && by.MayReadFor(update.Owner);
+        var hidesContent = update.State == UpdateState.Merged && !isFull;
+        var content = hidesContent ? new([], [], [], [], update.Said.Audience) : await texts.Content(stream, update.Said, cancellation);
+        var invited = isFull ? await Answers(update, by, stream, texts, cancellation) : update.Others;
+        var reason = update.ReasonHash is { } reasonHash ? await texts.Body(stream, reasonHash, cancellation) : null;
+        var link = update.Imported?.LinkHash is { } linkHash ? await texts.Body(stream, linkHash, cancellation) : null;
         return new(
             Id: id,
             Version: of.Version,
-            State: it.State,
-            Owner: it.Owner,
-            Revision: it.Revision,
-            Content: it.State == UpdateState.Merged && !isFull ? new([], [], [], [], it.Said.Audience) : await texts.Content(stream, it.Said, cancellation),
-            Redactions: await Redactions(it, stream, texts, cancellation),
-            Centres: (isFull ? await Answers(it, by, stream, texts, cancellation) : it.Others).WithOwner(it.Owner, it.IsOfMember).Shown(it.Owner, isFull),
-            Created: it.Created,
-            PublishAt: isFull ? it.PublishAt : null,
-            Missed: isFull ? it.Missed : null,
-            Published: it.Published,
-            Revised: it.Revised,
-            Withdrawn: it.Withdrawn,
-            Reason: it.ReasonHash is null ? null : await texts.Body(stream, it.ReasonHash, cancellation),
+            State: update.State,
+            Owner: update.Owner,
+            Revision: update.Revision,
+            Content: content,
+            Redactions: await Redactions(update, stream, texts, cancellation),
+            Centres: invited.WithOwner(update.Owner, update.IsOfMember).Shown(update.Owner, isFull),
+            Created: update.Created,
+            PublishAt: isFull ? update.PublishAt : null,
+            Missed: isFull ? update.Missed : null,
+            Published: update.Published,
+            Revised: update.Revised,
+            Withdrawn: update.Withdrawn,
+            Reason: reason,
             Full: isFull,
-            Source: it.Source,
-            Imported: it.Imported is { } from ? new(from.Source, from.LinkHash is null ? null : await texts.Body(stream, from.LinkHash, cancellation)) : null,
-            MergedInto: it.MergedInto)
+            Source: update.Source,
+            Imported: update.Imported is { } origin ? new(origin.Source, link) : null,
+            MergedInto: update.MergedInto)
         {
-            Unconfirmed = isFull ? it.Unconfirmed : [],
-            Removals = isFull && by.MayReadFor(it.Owner) ? await Removals(it, stream, texts, cancellation) : [],
-            DeclinedEarlierText = isFull && by.MayReadFor(it.Owner) ? it.DeclinedEarlierText : [],
-            IsMirrored = isFull && it.External is not null,
-            Unread = isFull ? it.Unread : [],
-            Answered = by.MayReadFor(it.Owner) && isFull ? it.Answered : [],
+            Unconfirmed = isFull ? update.Unconfirmed : [],
+            Removals = isForOwner ? await Removals(update, stream, texts, cancellation) : [],
+            DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
+            IsMirrored = isFull && update.External is not null,
+            Unread = isFull ? update.Unread : [],
+            Answered = isForOwner ? update.Answered : [],
         };
     }
 
