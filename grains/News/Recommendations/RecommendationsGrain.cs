@@ -108,20 +108,20 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
         Command command, Func<ReportRecommendations, ImmutableArray<StoredText>> textsOf,
         Func<ReportRecommendations, ImmutableArray<StoredText>, Decision<RecommendationEvent>> decide, CancellationToken cancellation)
     {
-        for (var attempts = 5; ; attempts--)
+        var outcome = await OptimisticWrite.Retry(TryRecord);
+        return await outcome.Then(it => View(store, Journal.Stream, Id, it.Version, it.State, cancellation));
+
+        async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {
             await Journal.Settled(cancellation);
-            var (before, version) = (Journal.Durable.State, Journal.Durable.Version);
+            var (before, version) = Journal.Durable;
             var texts = textsOf(before);
-            var erased = decide(before, texts).Events is [.., RecommendationsRedacted it] ? it.Hashes : [];
-            var isOld = false;
-            var outcome = await Record(
-                command, now => (isOld = !ReferenceEquals(now, before)) ? CommonRefusals.Stale(version) : decide(now, texts),
-                new(texts, erased.IsEmpty ? [] : [ErasedTexts.Erase(Journal.Stream, erased)]), cancellation);
-            if (outcome.Succeeded || !isOld || attempts == 1)
-            {
-                return await outcome.Then(now => View(store, Journal.Stream, Id, now.Version, now.State, cancellation));
-            }
+            var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
+            AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.Erase(Journal.Stream, erased)]);
+            var recorded = await Record(command, it => IsOutdated(it) ? CommonRefusals.Stale(version) : decide(it, texts), extras, cancellation);
+            return new(recorded, IsOutdated(Journal.Durable.State));
+
+            bool IsOutdated(ReportRecommendations current) => !ReferenceEquals(current, before);
         }
     }
 

@@ -42,6 +42,9 @@ internal sealed partial record Update
     /// <summary>The hashes of all URLs and ids that sources and mirrors have given it.</summary>
     public ImmutableArray<string> OriginHashes() => AndFormerOrigins(Imported?.LinkHash, External?.IdHash);
 
+    /// <summary>A URL or an external id can contain the title, so they are erased with the last text.</summary>
+    public ImmutableArray<string> OriginsErasedWith(ImmutableArray<TextHash> texts) => Readable.All(texts.Contains) ? OriginHashes() : [];
+
     public bool Ignores(ExternalPost post) => IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
 
     /// <summary>The change that makes the update like a post. It leaves out what would be refused night after night.</summary>

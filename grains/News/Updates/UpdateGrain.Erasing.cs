@@ -5,6 +5,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
+using NetworkBackend.UnsavedTexts;
 
 namespace NetworkBackend.Updates;
 
@@ -28,6 +29,31 @@ internal sealed partial class UpdateGrain
                 ? new(redaction, new([reason], [.. StatementsOf(redaction)]))
                 : new(Decision.AlreadySo, AppendExtras.Silent);
         }
+    }
+
+    private async Task<WriteAttempt<UpdateView>> TryRedact(Command command, RedactionRequest redaction, CancellationToken cancellation)
+    {
+        var reason = WrittenText.Of("", redaction.Reason);
+        var (texts, pictures, attached, writings) = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
+        var before = Journal.Durable.State;
+        var origins = before.OriginsErasedWith(texts);
+        AppendExtras extras = new(
+            [reason],
+            [
+                ErasedTexts.Erase(Journal.Stream, [.. texts.Select(it => it.Hash), .. origins, .. attached.Attached]),
+                .. pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
+                .. FileTables.EraseWith(attached.Files, Id),
+                .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
+            ]);
+        var outcome = await Record(command, Decide, extras, cancellation);
+        return new(outcome, outcome.Refusal == UpdateRefusals.WrittenMeanwhile || IsOutdated(Journal.Durable.State));
+
+        // A concurrent edit can add a text that must be redacted, too.
+        bool IsOutdated(Update update) => update.Writings != writings;
+
+        Decision<UpdateEvent> Decide(Update update, UpdateViewer who) =>
+            update.Redact(who, redaction, texts, reason.Hash, Clock.Now(), pictures, origins, attached)
+                .Unless(IsOutdated(update) ? UpdateRefusals.WrittenMeanwhile : null);
     }
 
     private async Task<Outcome<UpdateView>> EraseEarlier(

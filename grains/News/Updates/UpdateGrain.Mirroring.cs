@@ -24,7 +24,7 @@ internal sealed partial class UpdateGrain
         post = WithAbsoluteLinks(sent);
         var texts = post.Draft.Content.Texts.AddRange(sent.Draft.Content.Texts);
         await KeepRemoved(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
-        for (var attempt = 0; attempt < Attempts; attempt++)
+        for (var attempt = 0; attempt < OptimisticWrite.MostAttempts; attempt++)
         {
             await Journal.Settled(cancellation);
             var outcome = Exists
@@ -144,12 +144,12 @@ internal sealed partial class UpdateGrain
             return (await GetExternal(command.By, cancellation)).Select(it => it with { Result = MirrorResult.Ignored });
         }
 
-        var (revised, isOld) = await TryFollow(command, before.ChangeTo(post), past, PostWriter.Mirror, cancellation);
+        var (revised, isOutdated) = await TryFollow(command, before.ChangeTo(post), past, PostWriter.Mirror, cancellation);
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
-        return isOld ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
+        return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
     }
 
-    private async Task<(Outcome<UpdateView> Outcome, bool IsOld)> TryFollow(
+    private async Task<WriteAttempt<UpdateView>> TryFollow(
         Command command, UpdateChange change, PostHistory past, PostWriter by, CancellationToken cancellation)
     {
         // A file that was deleted, or of which another version is sent, cannot be kept.
@@ -157,6 +157,6 @@ internal sealed partial class UpdateGrain
         var files = await lookup.Files(past.Update.Owner, past.Update.Said.AllFiles, cancellation);
         var sent = await lookup.Files(past.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
-        return await TryRevise(command, change, cancellation, new(past, stored with { Files = files }, by));
+        return await TryRevise(command, change, new(past, stored with { Files = files }, by), cancellation);
     }
 }

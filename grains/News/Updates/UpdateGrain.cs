@@ -3,15 +3,12 @@ using System.Globalization;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
 using NetworkBackend.Centres;
-using NetworkBackend.Files;
 using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Pictures;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Removals;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.UnsavedTexts;
 using Orleans.Concurrency;
 
 namespace NetworkBackend.Updates;
@@ -109,44 +106,13 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Redact(Command command, RedactionRequest redaction, CancellationToken cancellation)
     {
-        var reason = WrittenText.Of("", redaction.Reason);
-        for (var attempts = 5; ; attempts--)
+        var outcome = await OptimisticWrite.Retry(() => TryRedact(command, redaction, cancellation));
+        if (outcome.Succeeded)
         {
-            var (said, pictures, attached, writings) = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
-            var before = Journal.Durable.State;
-
-            // The URL of an imported update can contain its title, and so can the id of an external one.
-            var erasesAll = before.Said.Texts.All(it => before.IsRedacted(it.Hash) || said.Contains(it));
-            var origins = erasesAll ? before.OriginHashes() : [];
-            AppendExtras extras = new(
-                [reason],
-                [
-                    ErasedTexts.Erase(Journal.Stream, [.. said.Select(it => it.Hash), .. origins, .. attached.Attached]),
-                    .. pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
-                    .. FileTables.EraseWith(attached.Files, Id),
-                    .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
-                ]);
-            var isOld = false;
-            Decision<UpdateEvent> Decide(Update it, UpdateViewer who)
-            {
-                isOld = it.Writings != writings;
-                var decision = it.Redact(who, redaction, said, reason.Hash, Clock.Now(), pictures, origins, attached);
-                return isOld && decision.Refusal is null ? UpdateRefusals.WrittenMeanwhile : decision;
-            }
-
-            var outcome = await Record(command, Decide, extras, cancellation);
-            if (outcome.Succeeded)
-            {
-                await EraseMergedCopies();
-            }
-
-            if (outcome.Succeeded || !isOld || attempts == 1)
-            {
-                return outcome;
-            }
-
-            // A concurrent edit has added a text that must be redacted, too. Read the texts again.
+            await EraseMergedCopies();
         }
+
+        return outcome;
     }
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)

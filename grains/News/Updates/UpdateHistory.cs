@@ -100,7 +100,7 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
-    public async Task<(ReplacedAttachments Attached, int Writings)> ReplacedBy(ContentHashes now, CancellationToken cancellation)
+    public async Task<ReplacedFiles> ReplacedBy(ContentHashes current, string reasonHash, CancellationToken cancellation)
     {
         HashSet<string> attached = [];
         HashSet<FileId> files = [];
@@ -112,9 +112,9 @@ internal sealed class UpdateHistory(
             files.UnionWith(state.Said.AllFiles);
         }
 
-        attached.RemoveWhere(it => it == now.Attached || journal.Durable.State.IsRedacted(it));
-        files.ExceptWith(now.AllFiles.Concat(journal.Durable.State.Redactions.SelectMany(it => it.Files ?? [])));
-        return (new([.. attached], [.. files], ""), writings);
+        attached.RemoveWhere(it => it == current.Attached || journal.Durable.State.IsRedacted(it));
+        files.ExceptWith(current.AllFiles.Concat(journal.Durable.State.Redactions.SelectMany(it => it.Files ?? [])));
+        return new(new([.. attached], [.. files], reasonHash), writings);
     }
 
     /// <summary>The differences between a text and the current one, by language.</summary>

@@ -29,6 +29,20 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         };
     }
 
+    /// <summary>Looks up what a change adds. A publication checks all networks again.</summary>
+    public async Task<UpdateContext> FactsFor(UpdateChange change, Update before, ImmutableArray<AttachedFile>? foundFiles, CancellationToken cancellation)
+    {
+        var publishes = change.Then is { IsNow: true } && before.State != UpdateState.Published;
+        var networks = change.Networks ?? before.Said.Networks;
+        var networksToCheck = publishes ? networks : [.. networks.Except(before.Said.Networks)];
+        return await Facts(before.Owner, change.Invite ?? [], networksToCheck, cancellation) with
+        {
+            LacksMember = await LacksMember(change.InviteMembers, cancellation),
+            LacksPicture = await MissingPictures(before.Owner, NewPictures(change, before), cancellation) is not [],
+            LacksFile = foundFiles?.Length < change.Files?.Distinct().Count(),
+        };
+    }
+
     /// <summary>Returns the owner's updates that were merged into one.</summary>
     public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> MergedInto(
         UpdateId update, OrganisationId owner, CancellationToken cancellation) => readModel.Query(
@@ -85,4 +99,11 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     /// <summary>True if one of the organisations is no member organisation.</summary>
     public async Task<bool> LacksMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>
         invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
+
+    /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
+    private static IEnumerable<PictureId> NewPictures(UpdateChange change, Update before)
+    {
+        var added = (change.Pictures ?? []).Select(it => it.Id).Except(before.Said.PictureIds());
+        return change.Picture is { } lead ? added.Prepend(lead).Distinct() : added;
+    }
 }

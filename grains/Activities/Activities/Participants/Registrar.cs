@@ -23,8 +23,6 @@ internal sealed record NewParticipant(
 internal sealed class Registrar(
     ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IGrainFactory grains)
 {
-    private const int Attempts = 5;
-
     private readonly Dictionary<PersonId, Task> _inProgress = [];
 
     /// <inheritdoc cref="IActivityGrain.Register"/>
@@ -111,7 +109,7 @@ internal sealed class Registrar(
         var requested = registration with { Person = isForOther ? person : null };
         var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
         var tooLong = registration.Details is { } details ? RegistrantDetailsFields.All.Check(details) : null;
-        for (var attempt = 1; ; attempt++)
+        var registered = await OptimisticWrite.Retry(async () =>
         {
             var all = (await registrants.Of(activity.Id, person, cancellation)).Remove(id);
 
@@ -126,13 +124,11 @@ internal sealed class Registrar(
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first).Unless(tooLong),
                 new([], [Registrants.Remember(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
                 cancellation);
-            if (outcome.Refusal?.Code != ActivityRefusals.ComingMeanwhile.Code || attempt == Attempts)
-            {
-                return outcome.Select(it => it.View(id, who.IsEntered ? who : null) with { PrivateCode = code });
-            }
 
-            // Another activation registered the same person after the look-up. Repeat it with the new state.
-        }
+            // Another activation may have registered the same person after the look-up.
+            return outcome.OutdatedIf(ActivityRefusals.ComingMeanwhile);
+        });
+        return registered.Select(it => it.View(id, who.IsEntered ? who : null) with { PrivateCode = code });
     }
 
     /// <summary>
