@@ -25,11 +25,16 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
 
     /// <summary>True for contact details that need no review.</summary>
     /// <param name="what">The canonical form of a passage.</param>
-    public bool Has(string what) =>
-        _known.Contains(what)
-        || (what.StartsWith(OfTelephone, StringComparison.Ordinal) && what[OfTelephone.Length] == '8') // only services have such numbers
-        || (what.StartsWith(OfEmail, StringComparison.Ordinal) && what[OfEmail.Length..].Split('@') is [var mailbox, var domain]
-            && (shared.Contains(mailbox) || _domains.Contains(domain)));
+    public bool Has(string what) => _known.Contains(what) || IsServiceNumber(what) || IsWorkAddress(what);
+
+    /// <summary>Only services have numbers that begin with 8.</summary>
+    private static bool IsServiceNumber(string passage) => passage.StartsWith(OfTelephone, StringComparison.Ordinal) && passage[OfTelephone.Length] == '8';
+
+    private bool IsWorkAddress(string passage)
+    {
+        var parts = passage.StartsWith(OfEmail, StringComparison.Ordinal) ? passage[OfEmail.Length..].Split('@') : [];
+        return parts is [var mailbox, var domain] && (shared.Contains(mailbox) || _domains.Contains(domain));
+    }
 
     private static string? Domain(string site) =>
         Uri.TryCreate(site, UriKind.Absolute, out var address) && address.Host is { Length: > 0 } host

@@ -61,10 +61,13 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             .ToImmutableArray();
     }
 
-    private static bool MayReadTitle(Caller by, WaitingTask task) =>
-        (task.Update is null || by.MayReadUpdates())
-        && (task.Activity is null || by.MayReadActivities())
-        && (task.TextKind != JointTextKind.OpEd || by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"));
+    private static bool MayReadTitle(Caller by, WaitingTask task) => task switch
+    {
+        { Update: not null } when !by.MayReadUpdates() => false,
+        { Activity: not null } when !by.MayReadActivities() => false,
+        { TextKind: JointTextKind.OpEd } => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"),
+        _ => true,
+    };
 
     private async Task<IEnumerable<WaitingTask>> Responses(Caller staff, OrganisationId centre, CancellationToken cancellation)
     {

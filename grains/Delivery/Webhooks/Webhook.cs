@@ -52,14 +52,29 @@ internal sealed record Webhook
     /// <param name="now">The current time.</param>
     public Decision<WebhookEvent> Register(Caller by, WebhookDraft draft, string secretOf, bool organisationExists, int others, DateTimeOffset now)
     {
+        if (Settings is not null)
+        {
+            return Hidden(by) ?? WebhookRefusals.Exists;
+        }
+
+        if (!MayEdit(by, draft.Organisation))
+        {
+            var isOwnOrganisation = by.Organisation is not null && by.Organisation == draft.Organisation;
+            return isOwnOrganisation ? CommonRefusals.NotAnEditor : WebhookRefusals.NotYours;
+        }
+
+        if (!organisationExists)
+        {
+            return WebhookRefusals.NoSuchOrganisation;
+        }
+
+        if (others >= MostOfOne)
+        {
+            return WebhookRefusals.TooMany;
+        }
+
         WebhookSettings settings = new(draft.Address, draft.Types, draft.Selection);
-        return Settings is not null ? Hidden(by) ?? WebhookRefusals.Exists
-            : by.Organisation is { } own && own == draft.Organisation && !by.MayEditFor(own) ? CommonRefusals.NotAnEditor
-            : !MayEdit(by, draft.Organisation) ? WebhookRefusals.NotYours
-            : !organisationExists ? WebhookRefusals.NoSuchOrganisation
-            : others >= MostOfOne ? WebhookRefusals.TooMany
-            : Check(settings) is { } refusal ? refusal
-            : new WebhookRegistered(draft.Organisation, Clean(settings), draft.Source, secretOf, now);
+        return Check(settings) is { } refusal ? refusal : new WebhookRegistered(draft.Organisation, Clean(settings), draft.Source, secretOf, now);
     }
 
     public Decision<WebhookEvent> Change(Caller by, WebhookChange change)
@@ -139,14 +154,26 @@ internal sealed record Webhook
             [.. it.Types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
             it.Selection is "" ? null : it.Selection);
 
-    private static Refusal? Check(WebhookSettings it) =>
-        !Uri.TryCreate(it.Address, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https") || address.Host.Length == 0
-            ? WebhookRefusals.NotHttp
-        : address.UserInfo.Length > 0 ? WebhookRefusals.WithPassword
-        : !PublicAddresses.IsOfAWebServer(address) ? WebhookRefusals.Port
-        : it.Selection is { Length: > 0 } list && SelectedList.Read(list).Error is { } error
-            ? WebhookRefusals.Selection with { Detail = $"{error} {WebhookRefusals.Selection.Detail}" }
-        : null;
+    private static Refusal? Check(WebhookSettings settings)
+    {
+        if (!Uri.TryCreate(settings.Address, UriKind.Absolute, out var address) || address is not { Scheme: "http" or "https", Host.Length: > 0 })
+        {
+            return WebhookRefusals.NotHttp;
+        }
+
+        if (address.UserInfo.Length > 0)
+        {
+            return WebhookRefusals.WithPassword;
+        }
+
+        if (!PublicAddresses.IsOfAWebServer(address))
+        {
+            return WebhookRefusals.Port;
+        }
+
+        var error = string.IsNullOrEmpty(settings.Selection) ? null : SelectedList.Read(settings.Selection).Error;
+        return error is null ? null : WebhookRefusals.Selection with { Detail = $"{error} {WebhookRefusals.Selection.Detail}" };
+    }
 }
 
 /// <summary>The refusals for webhooks. Their codes are public and never change.</summary>

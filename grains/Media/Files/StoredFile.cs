@@ -41,12 +41,14 @@ internal sealed record StoredFile
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
     /// <param name="replaced">What it replaces; null if that does not exist, and for a new file.</param>
-    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) =>
-        !by.MayEditFor(draft.Owner) ? FileRefusals.NotAnEditor
-        : !mayOwn ? FileRefusals.OwnerNotACentre
-        : Owner is not null ? FileRefusals.Exists
-        : draft.Replaces is not null && replaced?.Owner != draft.Owner ? FileRefusals.NothingToReplace
-        : new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1);
+    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) => draft switch
+    {
+        _ when !by.MayEditFor(draft.Owner) => FileRefusals.NotAnEditor,
+        _ when !mayOwn => FileRefusals.OwnerNotACentre,
+        _ when Owner is not null => FileRefusals.Exists,
+        { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
+        _ => new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1),
+    };
 
     /// <param name="by">The caller.</param>
     /// <param name="isShown">True if something shows it now.</param>

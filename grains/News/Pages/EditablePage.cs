@@ -48,14 +48,32 @@ internal sealed record EditablePage
     /// <param name="centre">The centre that it belongs to from now on; null to change nothing.</param>
     /// <param name="files">Its files from now on; null to change nothing.</param>
     public Decision<PageEvent> Write(
-        bool isEditor, ImmutableArray<TextHash> texts, DateTimeOffset now, OrganisationId? centre = null, NewPageFiles? files = null) =>
-        !isEditor ? PageRefusals.NotAnEditor
-        : texts.IsEmpty ? PageRefusals.NoText
-        : texts.DistinctBy(it => it.Language).Count() != texts.Length ? PageRefusals.LanguageTwice
-        : files is { AreMissing: true } ? PageRefusals.NoSuchFile
-        : files is { AreTwice: true } ? PageRefusals.FileTwice
-        : texts.SequenceEqual(Texts) && (centre is null || centre == Centre) && (files is null || files.Ids.SequenceEqual(Files)) ? Decision.AlreadySo
-        : new PageWritten(texts, now, centre, (files?.Ids ?? Files) is { IsEmpty: false } some ? some : null);
+        bool isEditor, ImmutableArray<TextHash> texts, DateTimeOffset now, OrganisationId? centre = null, NewPageFiles? files = null)
+    {
+        if (!isEditor)
+        {
+            return PageRefusals.NotAnEditor;
+        }
+
+        if (CheckContent(texts, files) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var fileIds = files?.Ids ?? Files;
+        var keepsCentre = centre is null || centre == Centre;
+        var isUnchanged = keepsCentre && texts.SequenceEqual(Texts) && fileIds.SequenceEqual(Files);
+        return isUnchanged ? Decision.AlreadySo : new PageWritten(texts, now, centre, fileIds.IsEmpty ? null : fileIds);
+    }
+
+    private static Refusal? CheckContent(ImmutableArray<TextHash> texts, NewPageFiles? files) => files switch
+    {
+        _ when texts.IsEmpty => PageRefusals.NoText,
+        _ when texts.DistinctBy(it => it.Language).Count() != texts.Length => PageRefusals.LanguageTwice,
+        { AreMissing: true } => PageRefusals.NoSuchFile,
+        { AreTwice: true } => PageRefusals.FileTwice,
+        _ => null,
+    };
 
     /// <inheritdoc cref="Write"/>
     public Decision<PageEvent> Remove(bool isEditor) =>

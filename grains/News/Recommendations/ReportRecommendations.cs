@@ -115,17 +115,13 @@ internal sealed record ReportRecommendations
     {
         var last = Last;
         ImmutableArray<ListedRecommendation> listed = [.. items.Select((it, i) => new ListedRecommendation(it.Number ?? ++last, it.Service, texts[i].Hash))];
-        if ((!by.MayEditFor(report.Owner) ? RecommendationRefusals.NotTheOwner
-            : CannotChange(report)
-            ?? (!report.IsMaterial && !items.IsEmpty ? RecommendationRefusals.NotAMaterial
-                : items.Length > Most ? RecommendationRefusals.TooMany
-                : items.Any(it => string.IsNullOrWhiteSpace(it.Text)) ? RecommendationRefusals.NoText
-                : items.Any(it => (it.Service is null) != OneLine.Is(it.Name ?? "")) ? RecommendationRefusals.NoService
-                : !report.Unknown.IsEmpty ? RecommendationRefusals.NoSuchService(string.Join(", ", report.Unknown))
-                : listed.DistinctBy(it => it.Number).Count() < listed.Length || items.Any(it => it.Number is { } number && Find(number) is null)
-                    ? RecommendationRefusals.NoSuchNumber
-                : Items.Any(it => it.IsAnswered && listed.All(other => other.Number != it.Number)) ? RecommendationRefusals.AnswerStays
-                : null)) is { } refusal)
+        if (!by.MayEditFor(report.Owner))
+        {
+            return RecommendationRefusals.NotTheOwner;
+        }
+
+        var refusal = CannotChange(report) ?? CheckItems(report, items) ?? CheckNumbers(items, listed);
+        if (refusal is not null)
         {
             return refusal;
         }
@@ -134,6 +130,32 @@ internal sealed record ReportRecommendations
         RecommendationsChanged changed = new(report.Owner, listed, now, report.IsPublic);
         return Erasing(isSame ? [] : [changed], isSame ? this : With(changed), RecommendationStep.Written,
             [.. items.Where(it => it is { ErasesEarlier: true, Number: not null }).Select(it => it.Number!.Value)]);
+    }
+
+    private static Refusal? CheckItems(ReportFacts report, ImmutableArray<WrittenRecommendation> items) => items switch
+    {
+        { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
+        { Length: > Most } => RecommendationRefusals.TooMany,
+        _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
+        _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
+        _ when !report.Unknown.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.Unknown)),
+        _ => null,
+    };
+
+    private static bool HasServiceByIdOrByName(WrittenRecommendation item) => (item.Service is not null) ^ OneLine.Is(item.Name ?? "");
+
+    private Refusal? CheckNumbers(ImmutableArray<WrittenRecommendation> items, ImmutableArray<ListedRecommendation> listed)
+    {
+        var numbers = listed.Select(it => it.Number).ToHashSet();
+        var hasDuplicate = numbers.Count < listed.Length;
+        var hasUnknown = items.Any(it => it.Number is { } number && Find(number) is null);
+        if (hasDuplicate || hasUnknown)
+        {
+            return RecommendationRefusals.NoSuchNumber;
+        }
+
+        var removesAnswered = Items.Any(it => it.IsAnswered && !numbers.Contains(it.Number));
+        return removesAnswered ? RecommendationRefusals.AnswerStays : null;
     }
 
     /// <param name="by">The caller.</param>

@@ -30,13 +30,24 @@ internal sealed record Source
 
     public Decision<SourceEvent> Register(Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
     {
-        SourceSettings settings = new(draft.Address, draft.Label, draft.Language, draft.IsHeld || !by.MayPublishUpdates());
-        return Settings is not null ? Hidden(by) ?? SourceRefusals.Exists
-            : by.Organisation == draft.Centre && !by.MayEditFor(draft.Centre) ? CommonRefusals.NotAnEditor
-            : !by.MayEditFor(draft.Centre) ? SourceRefusals.NotYours
-            : !isCentre ? SourceRefusals.NotACentre
-            : Check(settings) is { } refusal ? refusal
-            : new SourceRegistered(draft.Centre, Clean(settings), now);
+        if (Settings is not null)
+        {
+            return Hidden(by) ?? SourceRefusals.Exists;
+        }
+
+        if (!by.MayEditFor(draft.Centre))
+        {
+            return by.Organisation == draft.Centre ? CommonRefusals.NotAnEditor : SourceRefusals.NotYours;
+        }
+
+        if (!isCentre)
+        {
+            return SourceRefusals.NotACentre;
+        }
+
+        var isHeld = draft.IsHeld || !by.MayPublishUpdates();
+        SourceSettings settings = new(draft.Address, draft.Label, draft.Language, isHeld);
+        return Check(settings) is { } refusal ? refusal : new SourceRegistered(draft.Centre, Clean(settings), now);
     }
 
     public Decision<SourceEvent> Change(Caller by, SourceChange change)
@@ -133,14 +144,25 @@ internal sealed record Source
     private static SourceSettings Clean(SourceSettings it) =>
         it with { Address = new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped), Label = it.Label.Trim() };
 
-    private static Refusal? Check(SourceSettings it) =>
-        !Uri.TryCreate(it.Address, UriKind.Absolute, out var address) || (address.Scheme != Uri.UriSchemeHttp && address.Scheme != Uri.UriSchemeHttps)
-            || address.Host.Length == 0
-            ? SourceRefusals.NotHttp
-        : address.UserInfo.Length > 0 ? SourceRefusals.WithPassword
-        : string.IsNullOrWhiteSpace(it.Label) ? SourceRefusals.NoLabel
-        : !Languages.Contains(it.Language) ? SourceRefusals.UnknownLanguage
-        : null;
+    private static Refusal? Check(SourceSettings settings)
+    {
+        if (!Uri.TryCreate(settings.Address, UriKind.Absolute, out var address) || address is not { Scheme: "http" or "https", Host.Length: > 0 })
+        {
+            return SourceRefusals.NotHttp;
+        }
+
+        if (address.UserInfo.Length > 0)
+        {
+            return SourceRefusals.WithPassword;
+        }
+
+        if (string.IsNullOrWhiteSpace(settings.Label))
+        {
+            return SourceRefusals.NoLabel;
+        }
+
+        return Languages.Contains(settings.Language) ? null : SourceRefusals.UnknownLanguage;
+    }
 }
 
 /// <summary>The result of a poll.</summary>

@@ -21,13 +21,30 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <param name="offer">The hub that the source names now; null for none.</param>
     /// <param name="source">The source.</param>
     /// <param name="now">The current time.</param>
-    public PushRecord? Next(PushRecord? before, PushOffer? offer, SourceId source, DateTimeOffset now) =>
-        offer is null || options.PublicAddress is null ? null
-        : before is null || before.Offer != offer || SecretOf(source, before) is null || TokenOf(source, before) is null
-            ? new(offer, secrets.Seal(NewToken(), AddressOf(source)), secrets.Seal(NewToken(), PurposeOf(source)), now) { Again = now + betweenAttempts }
-        : before.Again <= now || before.Asked > now + ClockWatch.Tolerance
-            ? before with { Asked = now, Again = now + betweenAttempts, Until = before.Until > now ? before.Until : null }
-        : before;
+    public PushRecord? Next(PushRecord? before, PushOffer? offer, SourceId source, DateTimeOffset now)
+    {
+        if (offer is null || options.PublicAddress is null)
+        {
+            return null;
+        }
+
+        if (before is null || before.Offer != offer || !CanUnseal(before))
+        {
+            var token = secrets.Seal(NewToken(), AddressOf(source));
+            var secret = secrets.Seal(NewToken(), PurposeOf(source));
+            return new(offer, token, secret, now) { Again = now + betweenAttempts };
+        }
+
+        var isFromWrongClock = before.Asked > now + ClockWatch.Tolerance;
+        if (before.Again <= now || isFromWrongClock)
+        {
+            return before with { Asked = now, Again = now + betweenAttempts, Until = before.Until > now ? before.Until : null };
+        }
+
+        return before;
+
+        bool CanUnseal(PushRecord record) => SecretOf(source, record) is not null && TokenOf(source, record) is not null;
+    }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
     public static PushRecord Confirmed(PushRecord it, TimeSpan lease, DateTimeOffset now) =>

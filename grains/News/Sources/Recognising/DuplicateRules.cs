@@ -48,12 +48,15 @@ internal static partial class DuplicateRules
     public static bool AreTwo(SourceId source, ImmutableArray<string> item, SourceId? from, ImmutableArray<string> update)
     {
         var ids = KeyNames.IdsOf(source);
-        // imported before ids were stored by source
-        var hasKnownId = Has(update, ids) || (from == source && Has(update, KeyNames.Guid) && !Has(update, KeyNames.Id));
-        return (Has(item, KeyNames.Post) && Has(update, KeyNames.Post))
-            || (Has(item, ids) && hasKnownId)
-            || (from == source && Has(item, KeyNames.Address) && Has(update, KeyNames.Address)
-                && !item.Any(it => it.StartsWith(KeyNames.Address, StringComparison.Ordinal) && update.Contains(it)));
+        var areTwoPosts = Has(item, KeyNames.Post) && Has(update, KeyNames.Post);
+
+        // Imported before ids were stored by source.
+        var hasLegacyId = from == source && Has(update, KeyNames.Guid) && !Has(update, KeyNames.Id);
+        var haveTwoIds = Has(item, ids) && (Has(update, ids) || hasLegacyId);
+
+        var shareAddress = item.Any(it => it.StartsWith(KeyNames.Address, StringComparison.Ordinal) && update.Contains(it));
+        var haveTwoAddresses = Has(item, KeyNames.Address) && Has(update, KeyNames.Address) && !shareAddress;
+        return areTwoPosts || haveTwoIds || (from == source && haveTwoAddresses);
     }
 
     /// <summary>True if two texts with their titles are the same news.</summary>

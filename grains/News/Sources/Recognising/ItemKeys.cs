@@ -116,9 +116,16 @@ internal static partial class ItemKeys
 
         var host = uri.Host.StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? uri.Host[4..] : uri.Host;
         var path = uri.AbsolutePath.TrimEnd('/');
-        return path.Length == 0 && uri.Query.Length < 2 ? null
-            : IsFacebook(link, out _) && path.Trim('/').Split('/').Length == 1 && uri.Query.Length < 2 ? null
-            : $"{host.ToLowerInvariant()}{path}{uri.Query}{(uri.Fragment.StartsWith("#!", StringComparison.Ordinal) ? uri.Fragment : "")}";
+        var isFacebookProfile = IsFacebook(link, out _) && path.Trim('/').Split('/').Length == 1;
+        var isFrontPage = path.Length == 0 || isFacebookProfile;
+        var hasQuery = uri.Query.Length > 1;
+        if (isFrontPage && !hasQuery)
+        {
+            return null;
+        }
+
+        var hashbang = uri.Fragment.StartsWith("#!", StringComparison.Ordinal) ? uri.Fragment : "";
+        return $"{host.ToLowerInvariant()}{path}{uri.Query}{hashbang}";
     }
 
     private static bool IsMinted(string address) => address.Contains("pfbid", StringComparison.Ordinal);
