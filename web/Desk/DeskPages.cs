@@ -56,7 +56,14 @@ internal sealed class DeskPages(
 
     private async Task<DeskResponse> Admit(DeskPage page, DeskRequest it, CancellationToken cancellation)
     {
-        it = it with { At = it.At with { WorksForSeveral = it.Sessions.Count > 1, Grains = grains, Address = AddressOf(page, it.At) } };
+        var context = it.At with
+        {
+            WorksForSeveral = it.Sessions.Count > 1,
+            Grains = grains,
+            Address = AddressOf(page, it.At),
+            ForgetsForm = page.HasPersonalData,
+        };
+        it = it with { At = context };
         var may = page.Least == Role.None || (it.At.Organisation is { } organisation
             ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least) : it.By.Role >= page.Least);
         if (may && (it.At.Organisation is { } named ? it.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))

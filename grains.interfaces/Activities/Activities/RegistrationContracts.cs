@@ -177,6 +177,10 @@ public sealed partial record RegistrationView(
     [Id(9)]
     public ParticipantChanges? Changed { get; init; }
 
+    /// <summary>For the holder of a private link: true if replacing that link queues an e-mail with the new one.</summary>
+    [Id(10)]
+    public bool MailsNewLink { get; init; }
+
     /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
     public ImmutableArray<RepeatedSignUp> SeatlessRepeats => Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);
 

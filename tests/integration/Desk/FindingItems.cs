@@ -94,11 +94,12 @@ public class FindingItems(RunningGateway gateway)
         }
 
         List<string> seen = [];
-        await writer.Open($"/desk/{centre}/saker?sok=nummer");
+        await Seek(writer, "nummer");
         seen.AddRange(Titles(writer));
-        while (writer.Page.QuerySelector("a[rel=next]") is { } next)
+        while (writer.Text.Contains("Eldre saker", StringComparison.Ordinal))
         {
-            await writer.Open(next.GetAttribute("href")!);
+            await writer.Press("Eldre saker");
+            Assert.DoesNotContain("nummer", writer.Address, StringComparison.Ordinal);
             seen.AddRange(Titles(writer));
         }
 
@@ -123,8 +124,11 @@ public class FindingItems(RunningGateway gateway)
         Assert.Contains("Velkommen.", reader.Text, StringComparison.Ordinal);
     }
 
-    private static Task Seek(Visitor writer, string typed) =>
-        writer.Open($"/desk/{writer.Address.Split('/')[2].Split('?')[0]}/saker?sok={Uri.EscapeDataString(typed)}");
+    private static async Task Seek(Visitor writer, string typed)
+    {
+        await writer.Follow("Saker");
+        await writer.Press("Søk", ("sok", typed));
+    }
 
     private static string[] Titles(Visitor writer) => [.. writer.Page.QuerySelectorAll(".found a").Select(it => it.TextContent)];
 

@@ -277,14 +277,14 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_people_by_name_at_the_door()
+    public async Task lists_people_by_name_at_the_door()
     {
         var (organiser, path, activity) = await Open("9");
         using var disposed = organiser;
         using var one = await SignUp(activity, "Kari Nilsen", "912 34 567");
         using var two = await SignUp(activity, "Åse Berg", "923 45 678");
-        await organiser.Open($"{path}/folk?sok=nils");
-        Assert.Equal(["Kari Nilsen"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
+        await organiser.Open($"{path}/folk");
+        Assert.Equal(["Kari Nilsen", "Åse Berg"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
         Assert.Equal(["Kari Nilsen", "Åse Berg"], organiser.Page.QuerySelectorAll(".paper td:nth-child(2)").Select(it => it.TextContent).Take(2));
         await organiser.Follow("Last ned lista til Excel");
         Assert.Equal(200, organiser.Status);

@@ -14,7 +14,7 @@ internal sealed class RecordingPost : IMailSender
     /// <summary>Addresses whose messages are refused, and what that means.</summary>
     public ConcurrentDictionary<string, MailFault> Refused { get; } = new();
 
-    public bool IsOpen => true;
+    public bool IsOpen { get; init; } = true;
 
     public string Site => "https://network.example";
 

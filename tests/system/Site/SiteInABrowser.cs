@@ -29,6 +29,15 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         }
     }
 
+    /// <summary>Starts another browser, which keeps its history and form data in a folder.</summary>
+    internal Task<IBrowserContext> OpenProfile(string folder) => playwright!.Chromium.LaunchPersistentContextAsync(folder, new()
+    {
+        ExecutablePath = Chromium,
+        Args = ["--no-sandbox", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+        IgnoreDefaultArgs = ["--enable-automation"],
+        Locale = "nb-NO",
+    });
+
     /// <summary>Clicks, and waits until the page is there as a whole: a click waits only for its beginning.</summary>
     internal static async Task Follow(ILocator link)
     {

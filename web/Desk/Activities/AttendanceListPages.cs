@@ -27,9 +27,6 @@ public sealed record AttendanceListModel(
     /// <summary>Some mail programs cut longer links.</summary>
     private const int LongestLink = 1_900;
 
-    /// <summary>The name that somebody is looking for; empty for all.</summary>
-    public string Sought { get; init; } = "";
-
     /// <summary>True when people arrive, and can be ticked off.</summary>
     public bool IsTheDay { get; init; }
 
@@ -85,10 +82,6 @@ public sealed record AttendanceListModel(
     /// <summary>The participant whose seat link was asked for or replaced, with its code; null if none was.</summary>
     public (RegistrationId Of, string Code)? PrivateLink { get; init; }
 
-    /// <summary>True if each word of the search is in the name.</summary>
-    public bool IsSought(RegistrationView who) => Sought.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-        .All(word => who.Details?.Name?.Contains(word, StringComparison.OrdinalIgnoreCase) == true);
-
     /// <summary>Those who may not have an e-mail.</summary>
     public ImmutableDictionary<RegistrationId, MailTrouble> Mail { get; init; } = ImmutableDictionary<RegistrationId, MailTrouble>.Empty;
 
@@ -111,6 +104,7 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         new("changeDoorList", "POST", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, With<ActivityId>(Change))
         {
             NeedsRecentSignIn = true,
+            HasPersonalData = true,
             Buttons = ["privat", "ny-lenke", "rett", "ny", "beskjed", "lenke", "trekk", "ja", "angre", "behold", "her", "slett", "fjern", "kontaktet"],
         },
         new("allCertificates", "GET", "/desk/{organisation}/aktiviteter/{id}/kursbevis", Role.Editor, With<ActivityId>(CertifyAll))
@@ -140,7 +134,6 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             [.. all.Value.Where(who => who.State == RegistrationState.Cancelled && (who.Details is not null || who.Repeats.Any(IsLeftOver)))])
         {
             Mail = await grains.Undelivered(all.Value, cancellation),
-            Sought = it.Query["sok"].ToString().Trim() is { Length: <= 200 } sought ? sought : "",
             HasMail = (await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable,
             IsTheDay = activity.Starts - ActivityView.Arrival <= it.At.Site.Now,
             IsBetweenDays = IsBetweenDays(activity, it.At.Site.Now),

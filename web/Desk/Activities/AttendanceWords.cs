@@ -91,7 +91,6 @@ internal static class AttendanceWords
             "Den du legger til, har møtt.", "Den du legg til, har møtt.", "The person you add is marked as arrived."];
         public string SignSomebodyUp => words["Meld på noen", "Meld på nokon", "Sign someone up"];
         public string FindByName => words["Finn på navn", "Finn på namn", "Find by name"];
-        public string FindThem => words["Finn", "Finn", "Find"];
         public string PrintTheList => words[
             "Skriv ut denne siden, så får du en liste til å krysse av på.",
             "Skriv ut denne sida, så får du ei liste til å krysse av på.",

@@ -12,17 +12,11 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="Code">The code of the link.</param>
 public sealed record DoorModel(DoorView Door, string Code)
 {
-    /// <summary>The name that somebody is looking for; empty for all.</summary>
-    public string Sought { get; init; } = "";
-
     /// <summary>True after the button that opens the list.</summary>
     public bool HasOpened { get; init; }
 
-    /// <summary>Those who are looked for, by name.</summary>
-    public IEnumerable<DoorPerson> People => Door.People
-        .Where(it => Sought.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(
-            word => it.Name?.Contains(word, StringComparison.OrdinalIgnoreCase) == true))
-        .OrderBy(it => it.Name, NorwegianOrder.Names);
+    /// <summary>The participants, by name.</summary>
+    public IEnumerable<DoorPerson> People => Door.People.OrderBy(it => it.Name, NorwegianOrder.Names);
 }
 
 /// <summary>The page that the link for the door opens.</summary>
@@ -38,11 +32,7 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var code = it.Values["kode"];
         return it.Id<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
-            ? await renderer.Desk<DoorPage>(it.At, new DoorModel(door, code)
-            {
-                Sought = it.Query["sok"].ToString().Trim() is { Length: <= 200 } sought ? sought : "",
-                HasOpened = it.HasOpened,
-            })
+            ? await renderer.Desk<DoorPage>(it.At, new DoorModel(door, code) { HasOpened = it.HasOpened })
             : (await renderer.Desk<DoorLinkEndedPage>(it.At)) with { Status = StatusCodes.Status404NotFound, CountsAsGuess = true };
     }
 

@@ -37,10 +37,14 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
     public ImmutableArray<DeskPage> Pages =>
     [
         new("slipsPage", "GET", "/desk/{organisation}/aktiviteter/{id}/lapper", Role.Editor, Show),
-        new("changeEvaluation", "POST", "/desk/{organisation}/aktiviteter/{id}/lapper", Role.Editor, Change) { Buttons = ["lapper", "lukk", "slett"] },
+        new("changeEvaluation", "POST", "/desk/{organisation}/aktiviteter/{id}/lapper", Role.Editor, Change)
+        {
+            Buttons = ["lapper", "lukk", "slett"],
+            HasPersonalData = true,
+        },
         new("reportFile", "GET", "/desk/{organisation}/aktiviteter/{id}/rapport.docx", Role.Reader, Report),
         new("evaluationPage", "GET", "/evaluering/{id}", Role.None, Ask),
-        new("answerEvaluation", "POST", "/evaluering/{id}", Role.None, Answer),
+        new("answerEvaluation", "POST", "/evaluering/{id}", Role.None, Answer) { HasPersonalData = true },
     ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>

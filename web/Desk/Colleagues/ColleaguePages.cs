@@ -40,7 +40,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     public ImmutableArray<DeskPage> Pages =>
     [
         new("colleaguesPage", "GET", "/desk/{organisation}/kolleger", Role.Reader, List),
-        new("addColleague", "POST", "/desk/{organisation}/kolleger", Role.Leader, Add) { NeedsRecentSignIn = true },
+        new("addColleague", "POST", "/desk/{organisation}/kolleger", Role.Leader, Add) { NeedsRecentSignIn = true, HasPersonalData = true },
         new("changeColleague", "POST", "/desk/{organisation}/kolleger/{id}", Role.Leader, With<PersonId>(Change))
             { NeedsRecentSignIn = true, ButtonName = "rolle", Buttons = ["lenke", "fjern", RevokeAddressButton, .. Enum.GetNames<Role>()] },
         new("removeColleaguePage", "GET", "/desk/{organisation}/kolleger/{id}/fjern", Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },

@@ -110,6 +110,9 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     /// <summary>An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.</summary>
     public string Writer => (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.Of(who, length: 16) : "";
 
+    /// <summary>True if the browser must drop the submitted form from its history.</summary>
+    public bool ForgetsForm { get; init; }
+
     /// <summary>A success message, if there is one.</summary>
     public string? Done { get; init; }
 

@@ -46,6 +46,11 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     /// <summary>True for a form that sends no text to save.</summary>
     public bool KeepsNothing { get; init; }
 
+    /// <summary>
+    /// True for a form with a person's details, which Back and reload must not send again. Its path must have a page too.
+    /// </summary>
+    public bool HasPersonalData { get; init; }
+
     /// <summary>True for public forms that take a seat or send an e-mail. Their handler heeds <see cref="DeskRequest.IsOverLimit"/>.</summary>
     public Func<IFormCollection, bool>? CountsAsSignUp { get; init; }
 

@@ -18,7 +18,11 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     public ImmutableArray<DeskPage> Pages =>
     [
         new("partnerListPage", "GET", Path, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load)) { NeedsRecentSignIn = true },
-        new("changePartnerList", "POST", Path, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change)) { NeedsRecentSignIn = true },
+        new("changePartnerList", "POST", Path, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change))
+        {
+            NeedsRecentSignIn = true,
+            HasPersonalData = true,
+        },
     ];
 
     private async Task<PartnerListModel?> Load(DeskRequest request, CancellationToken cancellation)

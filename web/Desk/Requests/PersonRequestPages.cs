@@ -32,7 +32,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     [
         new($"requestsPage{where}", "GET", $"{home}/innsyn", least, (it, _) => Ask(it)) { NeedsRecentSignIn = true },
         new($"leaveResult{where}", "GET", $"{home}/innsyn/{{resultat}}", least, (it, _) => Task.FromResult(DeskResponse.To(Address(it.At)))),
-        new($"findPerson{where}", "POST", $"{home}/innsyn", least, Find) { NeedsRecentSignIn = true },
+        new($"findPerson{where}", "POST", $"{home}/innsyn", least, Find) { NeedsRecentSignIn = true, HasPersonalData = true },
         new($"showPerson{where}", "POST", $"{home}/innsyn/alt", least, Show) { NeedsRecentSignIn = true },
         new($"erasePerson{where}", "POST", $"{home}/innsyn/slett", least, Erase) { NeedsRecentSignIn = true },
     ];

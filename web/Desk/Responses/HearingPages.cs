@@ -56,6 +56,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hearingsPage", "GET", "/desk/{organisation}/svar", Role.Reader, List),
+        new("searchJointTexts", "POST", "/desk/{organisation}/svar", Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
         new("newHearingPage", "GET", "/desk/{organisation}/svar/ny", Role.Editor, Show),
         new("addHearing", "POST", "/desk/{organisation}/svar/ny", Role.Editor, Save) { Buttons = ["ny"] },
         new("newOpEdPage", "GET", "/desk/{organisation}/svar/ny-kronikk", Role.Editor, Show),
@@ -80,7 +81,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
         var own = await All(it, null, it.Organisation, cancellation);
-        if (it.Query["sok"].ToString().Trim() is { Length: > 0 } words)
+        if (SearchForm.WordsIn(it) is { Length: > 0 } words)
         {
             return await Search(it, own, words, cancellation);
         }

@@ -17,18 +17,21 @@ public sealed record LostLinkModel(ActivityView Activity, bool HasMail, bool Has
 /// <summary>Sends a private link again. The answer is the same whether or not the address is signed up.</summary>
 internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Ended = "ugyldig", Sent = "sendt";
+    private const string Ended = "ugyldig", Sent = "sendt", Left = "stengt";
 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("lostLinkPage", "GET", "/pamelding/{id}/mistet-lenken", Role.None, Show),
-        new("resendLink", "POST", "/pamelding/{id}/mistet-lenken", Role.None, Resend) { CountsAsSignUp = _ => true },
+        new("resendLink", "POST", "/pamelding/{id}/mistet-lenken", Role.None, Resend) { CountsAsSignUp = _ => true, HasPersonalData = true },
     ];
 
     public static string PathOf(ActivityId activity) => $"{DeskLinks.SignUp}/{activity}/mistet-lenken";
 
     /// <summary>Where a link leads that does not work.</summary>
     public static DeskResponse ForEndedLink(DeskRequest request) => To(request, Ended) with { CountsAsGuess = true };
+
+    /// <summary>Where people arrive who have ended their own link.</summary>
+    public static DeskResponse AfterLeaving(DeskRequest request) => To(request, Left);
 
     private static DeskResponse To(DeskRequest request, string state) => DeskResponse.To(
         request.Id<ActivityId>() is { } id ? $"{PathOf(id)}?{state}=ja&sprak={request.At.Words.Language}" : request.At.Site.Links.Activities);
@@ -38,6 +41,11 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
         if (request.Id<ActivityId>() is not { } id || (await grains.Activity(id).Get(Caller.Public, cancellation)).Value is not { } activity)
         {
             return DeskResponse.To(request.At.Site.Links.Activities);
+        }
+
+        if (request.Query.ContainsKey(Left))
+        {
+            return await renderer.Desk<LeftPage>(request.At, activity);
         }
 
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);

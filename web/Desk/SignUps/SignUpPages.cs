@@ -29,6 +29,9 @@ public sealed record OwnRegistrationModel(
     /// <summary>What the agenda says of its days.</summary>
     public ImmutableArray<Occurrence> Days { get; init; } = [];
 
+    /// <summary>False if the installation sends no e-mail.</summary>
+    public bool HasMail { get; init; }
+
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
     public bool IsAsked => HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
 
@@ -49,14 +52,18 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>A hidden field that only programs fill in. Its name means nothing to a browser's autofill.</summary>
     public const string Honeypot = "tillegg";
 
+    /// <summary>The button that ends the link on a borrowed machine.</summary>
+    public const string LeaveButton = "forlat";
+
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", "/pamelding/{id}", Role.None, Show),
-        new("signUp", "POST", "/pamelding/{id}", Role.None, SignUp) { CountsAsSignUp = _ => true },
+        new("signUp", "POST", "/pamelding/{id}", Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
         new("ownSignUpPage", "GET", "/pamelding/{id}/{kode}", Role.None, ShowOwn),
         new("changeOwnSignUp", "POST", "/pamelding/{id}/{kode}", Role.None, ChangeOwn)
         {
-            Buttons = ["bevis", "rett", "ny-lenke", "slett", "ja", "avmeld"],
+            Buttons = ["bevis", "rett", "ny-lenke", "slett", "ja", "avmeld", LeaveButton],
+            HasPersonalData = true,
             CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains("ny-lenke"),
         },
         new("ownCertificate", "GET", "/pamelding/{id}/{kode}/kursbevis.docx", Role.None, Certify),
@@ -107,18 +114,69 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         return DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{activity.Id}/{code}"), "pameldt");
     }
 
-    private async Task<DeskResponse> ShowOwn(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { } activity && it.Values.TryGetValue("kode", out var code)
-            && (await grains.Activity(activity.Id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is [var mine, ..]
-            ? await renderer.Desk<OwnSignUpPage>(
-                it.At, new OwnRegistrationModel(
-                    activity, mine, code, (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is { IsOpen: true },
-                (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Succeeded,
-                (await grains.Attention.Undelivered([mine.Id], cancellation)).FirstOrDefault()?.Trouble ?? MailTrouble.None)
-                {
-                    Days = await Days(activity, cancellation),
-                })
-            : await WithoutRegistration(it, cancellation);
+    private async Task<DeskResponse> ShowOwn(DeskRequest request, CancellationToken cancellation)
+    {
+        var activity = await Find(request, cancellation);
+        var mine = await OwnRegistration(request, cancellation);
+        if (activity is null || mine is null)
+        {
+            return await WithoutRegistration(request, cancellation);
+        }
+
+        var code = request.Values["kode"];
+        var evaluation = await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation);
+        var minutes = await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation);
+        var undelivered = await grains.Attention.Undelivered([mine.Id], cancellation);
+        var trouble = undelivered.FirstOrDefault()?.Trouble ?? MailTrouble.None;
+        var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
+        OwnRegistrationModel model = new(activity, mine, code, evaluation.Value is { IsOpen: true }, minutes.Succeeded, trouble)
+        {
+            Days = await Days(activity, cancellation),
+            HasMail = mail.IsAvailable,
+        };
+        return await renderer.Desk<OwnSignUpPage>(request.At, model);
+    }
+
+    /// <summary>The registration that the link in the path opens; null if the link does not work.</summary>
+    private async Task<RegistrationView?> OwnRegistration(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.Id<ActivityId>() is not { } id)
+        {
+            return null;
+        }
+
+        var own = await grains.Activity(id).OwnRegistrations(PrivateLink.Of(request.Values["kode"]), cancellation);
+        return own.Succeeded ? own.Value.FirstOrDefault() : null;
+    }
+
+    /// <summary>
+    /// Replaces the link, and shows neither the new one nor the registration. It needs no limit of its own, because only
+    /// the mailbox gets the link with which it could be done again.
+    /// </summary>
+    private async Task<DeskResponse> Leave(DeskRequest request, CancellationToken cancellation)
+    {
+        if (request.Id<ActivityId>() is not { } id)
+        {
+            return LostLinkPages.ForEndedLink(request);
+        }
+
+        var activity = grains.Activity(id);
+        var command = request.Command(LeaveButton) with { By = PrivateLink.Of(request.Values["kode"]) };
+        if (await OwnRegistration(request, cancellation) is not { } mine)
+        {
+            var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
+            return isRepeated ? LostLinkPages.AfterLeaving(request) : LostLinkPages.ForEndedLink(request);
+        }
+
+        var replaced = await activity.ReplacePrivateLink(command, mine.Id, cancellation);
+        if (!replaced.Succeeded)
+        {
+            return await renderer.Desk<NotLeftPage>(request.At, request);
+        }
+
+        await grains.Mailer.LookNow(cancellation);
+        return LostLinkPages.AfterLeaving(request);
+    }
 
     /// <summary>For a link that does not work. If this very form has replaced it, the second click of a double click leads to the new one.</summary>
     private async Task<DeskResponse> WithoutRegistration(DeskRequest request, CancellationToken cancellation)
@@ -132,7 +190,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation)
     {
         var by = PrivateLink.Of(it.Values["kode"]);
-        if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).OwnRegistrations(by, cancellation)).Value is not [var mine, ..])
+        if (it.Id<ActivityId>() is not { } id || await OwnRegistration(it, cancellation) is not { } mine)
         {
             return await WithoutRegistration(it, cancellation);
         }
@@ -146,8 +204,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
     private async Task<DeskResponse> ChangeOwn(DeskRequest it, CancellationToken cancellation)
     {
+        if (it.Button == LeaveButton)
+        {
+            return await Leave(it, cancellation);
+        }
+
         var code = it.Values["kode"];
-        if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).OwnRegistrations(PrivateLink.Of(code), cancellation)).Value is not [var mine, ..])
+        if (it.Id<ActivityId>() is not { } id || await OwnRegistration(it, cancellation) is not { } mine)
         {
             return await WithoutRegistration(it, cancellation);
         }

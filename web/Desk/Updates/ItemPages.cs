@@ -3,6 +3,7 @@ using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Updates;
+using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Sources;
 using NetworkBackend.Web.Layout;
@@ -34,7 +35,6 @@ public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdat
 internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int PageSize = 20;
-    private const int LongestSearch = 500;
 
     public static DeskMenuEntry Menu { get; } = new(2, "/saker", at => at.Words.News) { Help = it => [.. it.HelpWithNews, .. it.HelpWithSources] };
 
@@ -43,6 +43,7 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
     public ImmutableArray<DeskPage> Pages =>
     [
         new("itemsPage", "GET", "/desk/{organisation}/saker", Role.Reader, List),
+        new("searchItems", "POST", "/desk/{organisation}/saker", Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
     ];
 
     /// <summary>The keys of the statuses in URLs.</summary>
@@ -54,7 +55,7 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
-        var sought = it.Query["sok"].ToString().Trim() is var typed && typed.Length > LongestSearch ? typed[..LongestSearch] : typed;
+        var sought = SearchForm.WordsIn(it);
         var before = PageQuery.Position<UpdateId>(it.Query["eldre"]) is var (dated, last) ? new UpdateCursor(dated, last) : null;
         var chosen = Statuses.Where(status => status.Key == it.Query["vis"]).Select(status => (UpdateStatus?)status.Status).FirstOrDefault();
         return await renderer.Desk<ItemsPage>(
@@ -74,7 +75,7 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
     private async Task<UpdateListModel> Page(DeskRequest it, UpdateStatus status, UpdateCursor? before, CancellationToken cancellation)
     {
         var group = await Group(it, new(it.Organisation, status, null, null), before, cancellation);
-        return new("", status, [group], Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}"));
+        return new("", status, [group], Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}&"));
     }
 
     /// <summary>The updates with the words, or the one with the address.</summary>
@@ -84,7 +85,7 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
         StaffUpdateFilter filter = new(it.Organisation, null, address is null ? sought : null, address);
         var group = await Group(it, filter, before, cancellation);
         var other = address is { } id && group.Items.IsEmpty ? (await grains.Update(id).Get(it.By, cancellation)).Value : null;
-        return new(sought, null, [group], Older(it, group, $"sok={Uri.EscapeDataString(sought)}"))
+        return new(sought, null, [group], Older(it, group, filter: ""))
         {
             Elsewhere = other?.Owner == it.Organisation ? null : other?.Owner,
         };
@@ -100,6 +101,6 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
         };
     }
 
-    private static string? Older(DeskRequest it, UpdateGroup group, string query) => group is { HasMore: true, Last: { } last }
-        ? string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/saker?{query}&eldre={last.Dated.UtcTicks}_{last.Id}") : null;
+    private static string? Older(DeskRequest it, UpdateGroup group, string filter) => group is { HasMore: true, Last: { } last }
+        ? string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}") : null;
 }

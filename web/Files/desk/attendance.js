@@ -40,8 +40,20 @@ function sendUntilArrived(form) {
 
 enhance('form[data-retry]', sendUntilArrived);
 
-// Finds people by name.
-document.querySelector('[data-find]')?.addEventListener('input', (event) => {
-  const typed = /** @type {any} */ (event.target).value.toLowerCase();
-  document.querySelectorAll('[data-name]').forEach((it) => it.toggleAttribute('hidden', !it.getAttribute('data-name')?.includes(typed)));
-});
+/**
+ * Shows only the people whose names contain every typed word.
+ * @param {HTMLElement} filter
+ */
+function filterByName(filter) {
+  filter.addEventListener('input', (event) => {
+    const typed = /** @type {HTMLInputElement} */ (event.target).value;
+    const words = typed.toLowerCase().split(/\s+/);
+    for (const person of document.querySelectorAll('[data-name]')) {
+      const name = person.getAttribute('data-name') ?? '';
+      person.toggleAttribute('hidden', !words.every((word) => name.includes(word)));
+    }
+  });
+  filter.hidden = false;
+}
+
+enhance('[data-find]', filterByName);

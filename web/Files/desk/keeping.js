@@ -197,7 +197,8 @@ document.addEventListener('submit', async (event) => {
 // A page from the browser's memory shows old data, and after signing out somebody else's.
 window.addEventListener('pageshow', async (event) => {
   if (!event.persisted) return;
-  const isOther = localStorage.getItem('desk-writer') !== writer;
+  // Without a sign-in, nothing says that the same person is still there.
+  const isOther = !writer || localStorage.getItem('desk-writer') !== writer;
   document.body.hidden = isOther;
   // The old number may be of a text that was saved.
   kept.forEach((it) => it.renew());

@@ -101,15 +101,24 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return found.Select(it => durable.View(it)).ToImmutableArray();
         }
 
-        var known = await registrants.WithNames(await registrants.Of(own, cancellation), cancellation);
+        var stored = await registrants.Of(own, cancellation);
+        var known = await registrants.WithNames(stored, cancellation);
         return found.Select(ForLink).ToImmutableArray();
 
         RegistrationView ForLink(Registration registration)
         {
             var who = known.GetValueOrDefault(registration.Id);
-            return who?.LinkOf(by) == LinkKind.Own
-                ? durable.View(registration, registrants.ForOwnLink(who))
-                : durable.View(registration) with { IsSeatOnly = true };
+            var hasAddress = stored.GetValueOrDefault(registration.Id)?.Details?.Email is not null;
+            if (who?.LinkOf(by) != LinkKind.Own)
+            {
+                var mailsSeatLink = hasAddress && who?.Links.Mailed == LinkKind.Seat;
+                return durable.View(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
+            }
+
+            // An address from an organiser's list stays hidden: it would tell a stranger that the person comes.
+            var visible = registrants.ForOwnLink(who);
+            var knowsAddress = hasAddress && visible.Details?.Email is not null;
+            return durable.View(registration, visible) with { MailsNewLink = knowsAddress };
         }
     }
 

@@ -1,0 +1,136 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Access;
+
+/// <summary>A participant ends the private link that the history of somebody else's browser has.</summary>
+[Collection("site")]
+public class LeavingABorrowedMachine(RunningGateway gateway)
+{
+    public const string Leave = "Steng lenken og gå ut";
+
+    [Fact]
+    public async Task the_seat_stays_and_only_the_mailbox_gets_the_new_link()
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 1);
+        var address = gateway.Mailbox("solveig");
+        using var solveig = await gateway.SignUp(there, "Solveig", address);
+        var oldLink = await gateway.MailedLink(address);
+        var form = solveig.Page;
+        Assert.Matches($"alle enheter.*ny lenke til {address}", Explanation(solveig));
+
+        await solveig.Press(Leave);
+        var first = Response(solveig);
+        solveig.Page = form;
+        await solveig.Press(Leave);
+
+        var newLink = await gateway.MailedLink(address, 2);
+        Assert.Null(await gateway.Behind(oldLink));
+        Assert.Matches("(?s)Du har plass.*Solveig", await gateway.Behind(newLink));
+        foreach (var response in new[] { first, Response(solveig) })
+        {
+            Assert.Contains("Lenken er stengt", response, StringComparison.Ordinal);
+            Assert.DoesNotMatch($"(?i)solveig|{newLink.Split('/')[^1]}", response);
+        }
+    }
+
+    [Theory, InlineData(Leave), InlineData("Lag ny lenke"), InlineData("Lagre det jeg har rettet")]
+    public async Task a_page_that_is_still_open_gets_no_new_link(string button)
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 1);
+        using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
+        var form = solveig.Page;
+        await solveig.Press(Leave);
+
+        solveig.Page = form;
+        await solveig.Press(button);
+
+        Assert.EndsWith("/mistet-lenken", solveig.Link(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_participant_without_an_address_reads_whom_to_ring()
+    {
+        var (_, centre, there) = await RegisteringByName.Open(gateway, 1);
+        var contact = new { telephone = "62 00 00 00" };
+        (await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact }, ("If-Match", "*"))).IsStatus(200);
+
+        using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
+
+        Assert.Matches("(?s)ingen ny lenke på e-post.*Ring .*62 00 00 00", Explanation(solveig));
+        await solveig.Press(Leave);
+        Assert.Contains("62 00 00 00", solveig.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_seat_link_ends_alone_and_promises_no_email()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 1);
+        var email = gateway.Mailbox("solveig");
+        var entered = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Solveig", email });
+        var ownLink = await gateway.MailedLink(email);
+        using var holder = await gateway.Visit(entered.Text("privateLink"));
+        Assert.Contains("ingen ny lenke på e-post", Explanation(holder), StringComparison.Ordinal);
+
+        await holder.Press(Leave);
+
+        Assert.Null(await gateway.Behind(entered.Text("privateLink")));
+        Assert.NotNull(await gateway.Behind(ownLink));
+    }
+
+    [Fact]
+    public async Task a_mailed_seat_link_is_replaced_by_email()
+    {
+        var partner = await gateway.Member();
+        var (_, _, there) = await RegisteringByName.Open(gateway, 1, new { id = partner, role = "co-organiser" });
+        var municipality = await gateway.KeyFor(partner, "editor");
+        var email = gateway.Mailbox("liv");
+        var row = new { mode = "physical", name = "Liv", phone = "912 34 567", externalId = "17" };
+        var entered = (await municipality.Post($"{there}/registrations", row)).IsStatus(201);
+        (await municipality.Patch($"{there}/registrations/{entered.Text("id")}", new { email })).IsStatus(200);
+        using var liv = await gateway.Visit(await gateway.MailedLink(email));
+        Assert.Contains("til e-postadressen i påmeldingen", Explanation(liv), StringComparison.Ordinal);
+
+        await liv.Press(Leave);
+
+        Assert.NotNull(await gateway.Behind(await gateway.MailedLink(email, 2)));
+    }
+
+    [Fact]
+    public async Task the_explanation_does_not_reveal_an_address_from_an_organisers_list()
+    {
+        var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
+        using var stranger = await gateway.SignUp(there, "Kari Hansen", "912 34 567");
+        var before = Explanation(stranger);
+        var row = new { mode = "physical", name = "Kari Hansen", phone = "912 34 567", email = gateway.Mailbox("kari"), externalId = "17" };
+        (await editor.Post($"{there}/registrations", row)).IsStatus(200);
+
+        await stranger.Open(stranger.Link());
+
+        Assert.Equal(before, Explanation(stranger));
+    }
+
+    [Fact]
+    public async Task no_form_about_a_person_allows_autofill_or_puts_words_into_the_address()
+    {
+        var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
+        var id = there.Split('/')[^1];
+        using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
+        using var leader = await Visitor.For(gateway, centre, "leader");
+        string[] publicPages = [solveig.Link(), $"/pamelding/{id}", $"/pamelding/{id}/mistet-lenken"];
+        string[] deskPages = [$"aktiviteter/{id}/folk", "innsyn", "saker", "svar?sok=lov"];
+
+        foreach (var page in publicPages.Concat(deskPages.Select(it => $"/desk/{centre}/{it}")))
+        {
+            await leader.Open(page);
+
+            Assert.NotEmpty(leader.Page.Forms);
+            Assert.Empty(leader.Page.QuerySelectorAll("form:not([method=post]), form:not([autocomplete])"));
+            Assert.Empty(leader.Page.QuerySelectorAll("[autocomplete]:not([autocomplete=off])"));
+        }
+    }
+
+    private static string Explanation(Visitor visitor) => visitor.Page.QuerySelector(".leaving p")!.TextContent;
+
+    private static string Response(Visitor visitor) => $"{visitor.Address} {visitor.Headers} {visitor.Page.DocumentElement.OuterHtml}";
+}

@@ -1,0 +1,39 @@
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Api;
+using NetworkBackend.Attention;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Activities.Access;
+
+/// <summary>A gateway without a mail server, which takes one sign-up a minute from each address.</summary>
+public class LimitedGatewayWithoutMail : RunningGateway
+{
+    internal override GatewayOptions Options => new() { SignUpsPerMinute = 1 };
+
+    protected override void Add(IServiceCollection services) =>
+        services.AddSingleton<IMailSender>(new RecordingPost { IsOpen = false });
+}
+
+[Trait("Size", "rest")]
+public class LeavingAtABusyLibrary(LimitedGatewayWithoutMail gateway) : IClassFixture<LimitedGatewayWithoutMail>
+{
+    [Fact]
+    public async Task the_link_ends_over_the_limit_and_no_email_is_promised()
+    {
+        var (_, _, there) = await RegisteringByName.Open(gateway, 5);
+        using var solveig = await gateway.SignUp(there, "Solveig", gateway.Mailbox("solveig"));
+        await Waiting.Until(async () =>
+        {
+            await solveig.Press("Lagre det jeg har rettet");
+            return solveig.Status == 429;
+        });
+        var link = solveig.Link();
+        Assert.Contains("ingen ny lenke på e-post", solveig.Text, StringComparison.Ordinal);
+
+        await solveig.Press(LeavingABorrowedMachine.Leave);
+
+        Assert.Contains("Lenken er stengt", solveig.Text, StringComparison.Ordinal);
+        Assert.Null(await gateway.Behind(link));
+    }
+}

@@ -1,0 +1,144 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using NetworkBackend.Tests.Site;
+
+namespace NetworkBackend.Tests.Desk;
+
+/// <summary>A visitor, staff and a volunteer use one browser in turn. Its next user must find nobody's name.</summary>
+[Trait("Size", "long")]
+public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteInABrowser>
+{
+    private const string HarmlessWord = "vaffelkafe";
+
+    private string activity = "";
+    private string doorLink = "";
+
+    private string Desk => $"{site.Address}/desk/sagatun";
+
+    [BrowserFact]
+    public async Task no_name_stays_in_the_history_or_the_form_data()
+    {
+        await OpenActivity();
+        using SharedComputer computer = new(site, Secrets());
+
+        await computer.Use(async page =>
+        {
+            await SignUpAndLeave(page);
+            await computer.SearchBackwards(page);
+        });
+        await computer.Use(async page =>
+        {
+            await WorkAndSignOut(page);
+            await computer.SearchBackwards(page);
+        });
+        await computer.Use(HelpAtTheDoor);
+        await computer.SearchProfile();
+
+        // These show that the browser has saved anything at all.
+        Assert.Contains(HarmlessWord, computer.Suggestions);
+        Assert.Contains(doorLink, computer.Addresses);
+        Assert.True(computer.Traces.Count == 0, string.Join('\n', computer.Traces));
+    }
+
+    [GeneratedRegex("Solveig|Torvald|Gunnhild|Ragnvald|metadon|91234567", RegexOptions.IgnoreCase)]
+    private static partial Regex Secrets();
+
+    /// <summary>It begins so soon that the list at the door is open.</summary>
+    private async Task OpenActivity()
+    {
+        var starts = TestClock.Now.AddHours(1);
+        var created = await site.Operator.Post("/v1/activities", new
+        {
+            owner = "sagatun", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
+            pools = new { physical = new { capacity = 9 } },
+        });
+        activity = created.IsStatus(201).Text("id");
+        (await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        (await site.Operator.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
+    }
+
+    private async Task SignUpAndLeave(IPage page)
+    {
+        await page.GotoAsync($"{site.Address}/sok");
+        await Submit(page, "Søk", ("q", HarmlessWord));
+        await page.GotoAsync($"{site.Address}/pamelding/{activity}/mistet-lenken");
+        await Submit(page, "Send meg lenken", ("epost", "solveig@senteret.example"));
+        await page.GotoAsync($"{site.Address}/pamelding/{activity}");
+        await Submit(page, "Meld meg på", ("navn", "Solveig Li"), ("kontakt", "solveig@"), ("merknad", "Går på metadon"));
+        await Submit(page, "Meld meg på", ("kontakt", "solveig@senteret.example"));
+        await Submit(page, "Lagre det jeg har rettet", ("navn", "Solveig Lie"), ("telefon", "91234567"));
+        await Submit(page, "Steng lenken og gå ut");
+    }
+
+    private async Task WorkAndSignOut(IPage page)
+    {
+        await page.GotoAsync($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
+        await page.Locator("[name=delt]").First.CheckAsync();
+        await Submit(page, "Logg inn");
+        await KeepTheList(page);
+        await AnswerARequest(page);
+        await page.GotoAsync($"{Desk}/meg");
+        await Submit(page, "Logg ut");
+    }
+
+    private async Task KeepTheList(IPage page)
+    {
+        await page.GotoAsync($"{Desk}/aktiviteter/{activity}/folk");
+        await Submit(page, "Legg til", ("navn", "Torvald Moe"), ("kontakt", "torvald@senteret.example"));
+        await Submit(page, "Legg til", ("navn", "Gunnhild Vik"), ("kontakt", "gunnhild@senteret.example"));
+        await Submit(page, "Lagre endringen", ("navn", "Gunnhild Wik"), ("epost", "gunnhild@"));
+        await Submit(page, "Lagre endringen", ("epost", "gunnhild.wik@senteret.example"));
+        await Submit(page, "Vis personens egen lenke");
+        await Submit(page, "Lag en lenke");
+        doorLink = await page.Locator("#dor input[readonly]").InputValueAsync();
+        await FindByName(page, "moe Torvald", "Torvald Moe");
+        await page.GotoAsync($"{Desk}/aktiviteter/{activity}/kursbevis");
+    }
+
+    private async Task AnswerARequest(IPage page)
+    {
+        await page.GotoAsync($"{Desk}/innsyn");
+        await Submit(page, "Søk", ("sok", "Gunnhild"));
+        await Submit(page, "Vis alt");
+        await Submit(page, "Slett alt for godt");
+        await page.GotoAsync($"{Desk}/saker");
+        await Submit(page, "Søk", ("sok", "Gunnhild"));
+        await SiteInABrowser.Follow(page.GetByText("Søk også i høringssvar og kronikker"));
+        await Submit(page, "Søk", ("sok", "Gunnhild Wik"));
+        await page.GotoAsync($"{Desk}/kolleger");
+        await Submit(page, "Lag lenke", ("navn", "Ragnvald Eng"));
+        await page.GotoAsync($"{Desk}/kolleger");
+        var removal = await page.Locator("li:has-text('Ragnvald') a[href$='/fjern']").GetAttributeAsync("href");
+        await page.GotoAsync($"{site.Address}{removal}");
+    }
+
+    private async Task HelpAtTheDoor(IPage page)
+    {
+        await page.GotoAsync(doorLink);
+        await Submit(page, "Åpne lista");
+        await FindByName(page, "Solveig", "Solveig Lie");
+        await page.GetByRole(AriaRole.Button, new() { Name = "Kryss av" }).ClickAsync();
+        await page.Locator("li:visible .state.open").WaitForAsync();
+    }
+
+    private static async Task FindByName(IPage page, string typed, string found)
+    {
+        await page.GetByLabel("Finn på navn").FillAsync(typed);
+        await page.GetByLabel("Finn på navn").PressAsync("Enter");
+        await Assertions.Expect(page.Locator(".tasks h3:visible")).ToHaveTextAsync([found]);
+    }
+
+    /// <summary>Fills in and sends the first form that has the button, also in a fold.</summary>
+    private static async Task Submit(IPage page, string label, params (string Field, string Text)[] typed)
+    {
+        await page.EvaluateAsync("document.querySelectorAll('main details').forEach((it) => (it.open = true))");
+        var button = page.GetByRole(AriaRole.Button, new() { Name = label, Exact = true });
+        var form = page.Locator("main form", new() { Has = button }).First;
+        foreach (var (field, text) in typed)
+        {
+            await form.Locator($"[name={field}]").FillAsync(text);
+        }
+
+        await SiteInABrowser.Follow(form.Locator(button));
+    }
+}

@@ -1,0 +1,43 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.SignUps;
+
+/// <summary>The texts for people who leave their private page on a borrowed machine.</summary>
+internal static class LeavingWords
+{
+    extension(DeskWords words)
+    {
+        public string IsMachineBorrowed => words[
+            "Låner du denne maskinen?", "Låner du denne maskina?", "Are you borrowing this device?"];
+        public string LeavingEndsLink => words[
+            "Steng lenken før du går. Da slutter den å virke på alle enheter. Du blir ikke meldt av.",
+            "Steng lenka før du går. Då sluttar ho å verke på alle einingar. Du blir ikkje meld av.",
+            "End this link before you go. It then stops working on every device. That does not cancel your sign-up."];
+        public string NewLinkGoesTo(string address) => words[
+            $"Vi sender en ny lenke til {address}.",
+            $"Vi sender ei ny lenke til {address}.",
+            $"We will send a new link to {address}."];
+        public string NewLinkGoesByMail => words[
+            "Vi sender en ny lenke til e-postadressen i påmeldingen.",
+            "Vi sender ei ny lenke til e-postadressa i påmeldinga.",
+            "We will send a new link to the e-mail address of the sign-up."];
+        public string NoLinkByMail => words[
+            "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not get a new link by e-mail."];
+        public string RingForNewLink(string organiser) => words[
+            $"Ring {organiser} hvis du trenger en ny.",
+            $"Ring {organiser} om du treng ei ny.",
+            $"Ring {organiser} if you need a new one."];
+        public string LeaveSafely => words["Steng lenken og gå ut", "Steng lenka og gå ut", "End the link and leave"];
+        public string LinkIsEnded => words["Lenken er stengt", "Lenka er stengd", "The link has ended"];
+        public string SignUpIsUnchanged => words[
+            "Påmeldingen din er som før. Lukk vinduet før du går.",
+            "Påmeldinga di er som før. Lukk vindauget før du går.",
+            "Your sign-up is unchanged. Close the window before you go."];
+        public string RingWithoutNewLink => words[
+            "Mangler du en ny lenke? Ring, så får du den.",
+            "Manglar du ei ny lenke? Ring, så får du ho.",
+            "If you have no new link, ring to get one."];
+        public string LinkMayStillWork => words[
+            "Vi fikk ikke stengt lenken", "Vi fekk ikkje stengt lenka", "We could not end the link"];
+    }
+}
