@@ -32,13 +32,15 @@ public sealed record SuggestedTag(string Tag, string Nynorsk, string English)
         All.IntersectBy(tags.Select(KeyOf), it => it.Tag).Select(it => it.ForWhom).OfType<ForWhom>();
 
     /// <summary>
-    /// Returns the form in which tags are compared: in lower case, with single spaces, and a suggested one in Bokmål.
-    /// The read model stores it, so a change here needs a rebuild.
+    /// Returns the form in which tags are compared: in lower case, with single spaces, without a leading <c>#</c>, and a
+    /// suggested one in Bokmål. The read model stores it, so a change here needs a rebuild.
     /// </summary>
     public static string KeyOf(string tag)
     {
         var words = tag.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        var key = string.Join(' ', words).ToLowerInvariant();
+        var typed = string.Join(' ', words).ToLowerInvariant();
+        var withoutHash = typed.TrimStart('#', ' ');
+        var key = withoutHash.Length > 0 ? withoutHash : typed;
         return All.FirstOrDefault(it => it.Nynorsk == key)?.Tag ?? key;
     }
 

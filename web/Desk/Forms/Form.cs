@@ -7,6 +7,7 @@ using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Versions;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Web.Desk.Forms;
 
@@ -127,7 +128,7 @@ public sealed class Form<T>(T stored) : Form where T : class
             with { HasWrittenOptions = true };
         return AddEach([boxes, Field.Line(words.OtherTags, "nye-emneord") with { IsPublic = true }], (record, request) =>
         {
-            var all = request.Form["emneord"].OfType<string>().Concat(request.Text("nye-emneord").Split(','));
+            var all = request.Form["emneord"].OfType<string>().Concat(TypedTags.Split(request.Text("nye-emneord")));
             return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
         });
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using NetworkBackend.Selections;
+using NetworkBackend.Web.Selections;
 
 namespace NetworkBackend.Tests.Selections;
 
@@ -27,7 +28,14 @@ public sealed class ReadingASelection
         Assert.Equal(errors, Read(string.Join('&', Enumerable.Range(0, number).Select(it => $"tag={it}"))).Errors.Count);
 
     [Theory, InlineData(" Psykisk  HELSE ", "psykisk helse"), InlineData("PÅRØRANDE", "pårørende"), InlineData("Bustad", "bolig")]
+    [InlineData("#pårørende", "pårørende"), InlineData(" # Pårørande", "pårørende"), InlineData("##tur", "tur")]
+    [InlineData("#", "#"), InlineData("C#", "c#"), InlineData("kurs #2", "kurs #2")]
     public void compares_tags_in_one_form(string typed, string key) => Assert.Equal(key, SuggestedTag.KeyOf(typed));
+
+    [Theory]
+    [InlineData("#rus  #unge, tur", "rus|unge|tur"), InlineData("#psykisk helse,#rus", "psykisk helse|rus"), InlineData("kurs #2", "kurs #2")]
+    public void typed_tags_are_split_at_commas_and_between_hashtags(string line, string tags) =>
+        Assert.Equal(tags.Split('|'), TypedTags.Split(line));
 
     [Theory]
     [InlineData("https://example.org/feeds/joint.rss?topic=hope&limit=5", "joint")]
