@@ -29,6 +29,12 @@ function lineBelow(item) {
   return `${centres}, ${day}`;
 }
 
+/**
+ * The feed names a picture for a whole column. The smallest stored size is sharp at 240 px, also at double density.
+ * @param {Element} picture
+ */
+const smallestSize = (picture) => (picture.getAttribute('url') ?? '').replace(/-\d+\.jpg$/, '-480.jpg');
+
 /** @param {Element} item */
 function show(item) {
   const shown = make('li', {});
@@ -39,7 +45,7 @@ function show(item) {
   const [picture] = item.getElementsByTagName('media:content');
   if (picture) {
     const alt = textsOf(picture, 'media:description')[0] ?? '';
-    const image = make('img', { loading: 'lazy', referrerPolicy: 'no-referrer', alt, src: picture.getAttribute('url') ?? '' });
+    const image = make('img', { loading: 'lazy', referrerPolicy: 'no-referrer', alt, src: smallestSize(picture) });
     image.style.cssText = 'display: block; width: 240px; max-width: 100%; height: auto; margin-top: 0.3em';
     shown.append(image);
   }

@@ -15,7 +15,7 @@ public sealed record AgendaItem(string Title, string Text, string Address, strin
     public static AgendaItem Of(Occurrence occurrence, SiteContext at)
     {
         var entry = DayEntry.Of(occurrence, at);
-        var when = entry.Period is { } period ? NorwegianDates.Period(period, at.Words) : NorwegianDates.DayAndTime(occurrence.Starts, at.Words, at.Now);
+        var when = entry.Period is { } period ? NorwegianDates.Period(period, at.Words) : StartAndEnd(occurrence, at);
         var isOn = occurrence.State == OccurrenceState.On;
         var title = string.Join(": ", new[] { isOn ? null : entry.Say, when, entry.Title }.OfType<string>());
         string?[] toJoin = [entry.Say, at.Words.ForPeople(occurrence.ForWhom()), at.Words.Costs(occurrence.Price())];
@@ -26,6 +26,17 @@ public sealed record AgendaItem(string Title, string Text, string Address, strin
 
     /// <summary>A link to what is on elsewhere, because an empty feed looks like an error.</summary>
     public static AgendaItem Elsewhere(SiteContext at) => new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings, at.Links.Offerings);
+
+    private static string StartAndEnd(Occurrence occurrence, SiteContext at)
+    {
+        if (occurrence.LastsDays)
+        {
+            return NorwegianDates.Span(occurrence.Starts, occurrence.Ends, at.Words, at.Now);
+        }
+
+        var start = NorwegianDates.DayAndTime(occurrence.Starts, at.Words, at.Now);
+        return occurrence.Ends > occurrence.Starts ? $"{start}–{NorwegianDates.End(occurrence.Ends, at.Words)}" : start;
+    }
 }
 
 internal static class AgendaItemWords

@@ -64,6 +64,9 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
         return Of(other, SelectionReader.Split(string.Join('&', parts)));
     }
 
+    /// <summary>The same for a website's short list, from which a term's activities would push all other news.</summary>
+    public ShareChoice ForWebsites() => With("activities", "false");
+
     /// <summary>The same near another place.</summary>
     public ShareChoice Near(string place) => With("place", place);
 
@@ -95,7 +98,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
             _ => (links.Responses, words.Responses),
         };
         return $"""
-            <div data-feed="{WebUtility.HtmlEncode(at.Host + Feed("rss", $"limit={Shown}"))}">
+            <div data-feed="{WebUtility.HtmlEncode(at.Host + ForWebsites().Feed("rss", $"limit={Shown}"))}">
               <a href="{WebUtility.HtmlEncode(at.Host + page)}">{text}</a>
             </div>
             <script type="module" src="{at.Host}/site/embed.js"></script>
@@ -105,7 +108,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     private static bool LiesAhead(PublicList list) => list == PublicList.Agenda || list == PublicList.Consultations;
 
     private static IEnumerable<string> ValuesOf(ILookup<string, string> query, string name) =>
-        name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(it => it.Split(','))) : query[name];
+        name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(TypedTags.Split)) : query[name];
 
     private IEnumerable<string> Without(params string[] names) =>
         Reader.Parts.Where(it => !names.Contains(it.Split('=')[0]));

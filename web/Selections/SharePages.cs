@@ -41,7 +41,7 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
             .. at.UnknownIn(choice.Selection).Select(it => at.Words.DoesNotExist(it)),
             .. choice.Selection.HasEmptyPeriod ? new[] { at.Words.EndsBeforeItBegins } : [],
         ];
-        var items = errors.IsEmpty ? await Preview(choice, at, cancellation) : [];
+        var items = errors.IsEmpty ? await Preview(choice.ForWebsites(), at, cancellation) : [];
         ShownShare shown = new(choice, typed, errors, [.. items])
         {
             LacksAnyTime = errors.IsEmpty && await LacksAnyTime(choice, at.Today, cancellation),

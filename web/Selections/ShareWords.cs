@@ -1,3 +1,4 @@
+using NetworkBackend.Web.Activities;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Selections;
@@ -50,6 +51,14 @@ internal static class ShareWords
             "Legg til blokka «RSS» på siden, og lim inn denne adressen.",
             "Legg til blokka «RSS» på sida, og lim inn denne adressa.",
             "Add the ‘RSS’ block to the page, and paste this address."];
+        public string TurnOnTheExcerpt => words[
+            "Slå på «Vis utdrag» i innstillingene til blokka. Ellers ser ikke folk sted, pris eller hvordan de blir med.",
+            "Slå på «Vis utdrag» i innstillingane til blokka. Elles ser ikkje folk stad, pris eller korleis dei blir med.",
+            "Turn on ‘Display excerpt’ in the block’s settings. Otherwise people do not see the place, the price or how to join."];
+        public string ActivitiesHaveTheirOwnList => words[
+            $"På et nettsted viser denne lista ikke aktiviteter. Velg «{words.WhatIsOn}» for å vise dem.",
+            $"På ein nettstad viser ikkje denne lista aktivitetar. Vel «{words.WhatIsOn}» for å vise dei.",
+            $"On a website, this list leaves out activities. Choose ‘{words.WhatIsOn}’ to show them."];
         public string AnotherSite => words["Et annet nettsted", "Ein annan nettstad", "Another website"];
         public string OnAnotherSite => words[
             "Lim inn dette som HTML der lista skal stå. Det setter ingen informasjonskapsler.",
@@ -143,6 +152,7 @@ internal static class ShareWords
             "join" => words["Slik blir folk med", "Slik blir folk med", "How people join"],
             "online" => words["På nett eller med oppmøte", "På nett eller med oppmøte", "Online or in person"],
             "anyTime" => words.IncludeAnyTime,
+            "activities" => words["Aktiviteter", "Aktivitetar", "Activities"],
             "placeholder" => "WordPress",
             "topic" => words["Temaer i recovery", "Tema i recovery", "Recovery topics"],
             "tag" => words["Emner", "Emne", "Tags"],

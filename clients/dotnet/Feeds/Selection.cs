@@ -27,6 +27,9 @@ public sealed record Selection
     /// <summary>Only in the agenda: true for what people can join from home, false for what has a venue.</summary>
     public bool? Online { get; init; }
 
+    /// <summary>Only in feeds of news: false leaves out the announcements of activities.</summary>
+    public bool? Activities { get; init; }
+
     /// <summary>Only for the URL of the agenda's feed files: also offerings without times.</summary>
     public bool? AnyTime { get; init; }
 
@@ -62,6 +65,7 @@ public sealed record Selection
         ["forWhom"] = Joined(ForWhom),
         ["join"] = Joined(Join),
         ["online"] = Flag(Online),
+        ["activities"] = Flag(Activities),
         ["anyTime"] = Flag(AnyTime),
         ["placeholder"] = Flag(Placeholder),
         ["place"] = Place,

@@ -88,6 +88,10 @@ public sealed partial record Selection
     [Id(20)]
     public bool WithPlaceholder { get; init; }
 
+    /// <summary>True if news leaves out the announcements of activities.</summary>
+    [Id(21)]
+    public bool WithoutActivities { get; init; }
+
     /// <summary>True if no item is left out.</summary>
     public bool IsAll => All.Equals(this with { Language = null, WithPlaceholder = false });
 

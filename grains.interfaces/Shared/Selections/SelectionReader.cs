@@ -49,6 +49,7 @@ public sealed class SelectionReader
             IsOnline = Flag("online"),
             WithAnyTime = Flag("anyTime") is true,
             WithPlaceholder = Flag("placeholder") is true,
+            WithoutActivities = Flag("activities") is false,
             Topics = Topics(),
             Tags = Repeated("tag", LongestTag),
             Kinds = Known("kind", Separated("kind"), rules.Kinds),

@@ -32,12 +32,8 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
             before = await CursorAt(feedOfPlace, query.Selection, place, cancellation);
         }
 
-        var selected = await news.Of(query.Feed, query.Selection, cancellation);
-        if (query.WithoutActivities)
-        {
-            selected = selected.WithoutActivities();
-        }
-
+        var selection = query.WithoutActivities ? query.Selection with { WithoutActivities = true } : query.Selection;
+        var selected = await news.Of(query.Feed, selection, cancellation);
         var (arrivals, next) = await selected.Page(before, query.Limit, cancellation);
         var rows = await RowsOf(query.Feed, arrivals, withBodies, cancellation);
         return (rows, next is null ? null : new FeedCursor(Arrival: next));

@@ -55,6 +55,21 @@ public partial class VisitingInABrowser
         await Assertions.Expect(page.Locator("[data-feed]")).ToContainTextAsync(["topic must be one of belonging", "no centre `ktb`", "ends in .rss"]);
     }
 
+    [BrowserFact]
+    public async Task the_snippet_loads_the_smallest_size_of_a_picture()
+    {
+        await using var context = await site.Browser.NewContextAsync();
+        var page = await context.NewPageAsync();
+        await page.SetContentAsync($"""
+            <div data-feed="{site.Address}/feeds/all.rss?limit=100"></div>
+            <script type="module" src="{site.Address}/site/embed.js"></script>
+            """);
+
+        var picture = page.Locator("img").First;
+        await picture.EvaluateAsync("it => it.scrollIntoView()");
+        await Assertions.Expect(picture).ToHaveJSPropertyAsync("naturalWidth", 480);
+    }
+
     private async Task Choose(IPage page, string list, params string[] boxes)
     {
         await page.GotoAsync($"{site.Address}/del");
@@ -69,9 +84,9 @@ public partial class VisitingInABrowser
     private async Task<IReadOnlyList<string>> Result(IPage page, string feed)
     {
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = "Lag adressen" }));
-        var address = $"{site.Address}/feeds/{feed}";
-        Assert.Equal(address, await page.Locator("#reader").InputValueAsync());
-        Assert.Contains("placeholder=true", await page.Locator("#wordpress").InputValueAsync(), StringComparison.Ordinal);
+        Assert.Equal($"{site.Address}/feeds/{feed}", await page.Locator("#reader").InputValueAsync());
+        var address = await page.Locator("#wordpress").InputValueAsync();
+        Assert.Contains("placeholder=true", address, StringComparison.Ordinal);
         var titles = await page.Locator(".preview a").AllTextContentsAsync();
         Assert.NotEmpty(titles);
 

@@ -19,6 +19,11 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
             criteria = criteria.Add(new(NewsLabel.AnyCentre.Kind, NewsLabel.AnyCentre.Value));
         }
 
+        if (selection.WithoutActivities)
+        {
+            criteria = criteria.Add(new(NewsLabel.NoActivity.Kind, NewsLabel.NoActivity.Value));
+        }
+
         return new(index, criteria, selection, selection.Words is { } words ? new(search, ThingKind.Update, words) : null);
     }
 
@@ -41,9 +46,6 @@ internal sealed class NewsQuery(NewsIndex index, ImmutableArray<Criterion> crite
     private const int CandidatesPerItem = 10;
 
     private static readonly TimeSpan precisionOfSearch = TimeSpan.FromMilliseconds(1);
-
-    public NewsQuery WithoutActivities() =>
-        new(index, criteria.Add(new(NewsLabel.NoActivity.Kind, NewsLabel.NoActivity.Value)), selection, words);
 
     /// <summary>The updates after a cursor, by when they entered the selection, latest first.</summary>
     public async Task<(ImmutableArray<Arrival> Arrivals, UpdateCursor? Next)> Page(UpdateCursor? cursor, int limit, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Xml.Linq;
 using NetworkBackend.Tests.Gateway.Running;
 using static NetworkBackend.Tests.Feeds.Syndication.FeedRules;
@@ -22,7 +23,7 @@ public class OnOtherWebsites(RunningGateway gateway)
 
         var both = string.Join(',', new[] { one, two }.Order(StringComparer.Ordinal));
         var items = await Items($"centre={both}");
-        Assert.Equal(["Tirsdag 15. september 2099 kl. 18.30: Kafé & prat", "Onsdag 16. september 2099 kl. 18: Kurs"],
+        Assert.Equal(["Tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat", "Onsdag 16. september 2099 kl. 18–20: Kurs"],
             items.Select(it => it.Element("title")!.Value));
         Assert.Equal([$"{Site}/aktiviteter/kafe-prat-{soon}", $"{Site}/aktiviteter/kurs-{late}"], items.Select(it => it.Element("link")!.Value));
         Assert.All(items, it => Assert.Null(it.Element("pubDate"))); // websites would sort by it
@@ -30,10 +31,26 @@ public class OnOtherWebsites(RunningGateway gateway)
 
         (await gateway.Operator.Post($"/v1/activities/{soon}/shape", new { to = "cancelled", reason = "Syk" }, ("If-Match", "*"))).IsStatus(200);
         await Waiting.Until(async () =>
-            (await Items($"centre={two}")).Single().Element("title")!.Value == "Avlyst: tirsdag 15. september 2099 kl. 18.30: Kafé & prat");
+            (await Items($"centre={two}")).Single().Element("title")!.Value == "Avlyst: tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat");
 
         // WordPress shows an empty feed as an error.
         Assert.Equal([$"{Site}/tilbud"], (await Items($"network={network}")).Select(it => it.Element("link")!.Value));
+    }
+
+    [Theory]
+    [InlineData(6, "nb", "Tirsdag 15. september 2099 kl. 18–24")]
+    [InlineData(3, "en", "Tuesday 15 September 2099 at 18:00–21:00")]
+    [InlineData(44, "nn", "Tysdag 15. september 2099 kl. 18 – torsdag 17. september 2099 kl. 14")]
+    public async Task every_format_has_the_end_time(int hours, string language, string expected)
+    {
+        var centre = await gateway.Centre();
+        await Open(centre, "Tur", new(2099, 9, 15, 16, 0, 0, TimeSpan.Zero), hours);
+
+        foreach (var format in new[] { "rss", "atom", "json", "html" })
+        {
+            var feed = await gateway.Public.Http.GetStringAsync($"/feeds/activities.{format}?centre={centre}&lang={language}");
+            Assert.Contains($"{expected}: ", WebUtility.HtmlDecode(feed), StringComparison.Ordinal);
+        }
     }
 
     [Fact]
@@ -51,10 +68,10 @@ public class OnOtherWebsites(RunningGateway gateway)
         return [.. Parse(feed.Body).Descendants("item")];
     }
 
-    private async Task<string> Open(string owner, string title, DateTimeOffset starts)
+    private async Task<string> Open(string owner, string title, DateTimeOffset starts, int hours = 2)
     {
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner, kind = "course", title, format = "physical", place = "Hamar", starts, ends = starts.AddHours(2),
+            "/v1/activities", new { owner, kind = "course", title, format = "physical", place = "Hamar", starts, ends = starts.AddHours(hours),
                 pools = new { physical = new { capacity = 10 } } });
         foreach (var step in new[] { "confirm", "open" })
         {

@@ -22,7 +22,7 @@ internal sealed record WrittenItem(string List, string Id, DateOnly Day)
         var first = Values.Values.Min();
         var steps = selection.Select(part => part.Key switch
         {
-            "lang" or "anyTime" or "placeholder" => first,
+            "lang" or "anyTime" or "placeholder" or "activities" => first,
             "from" or "to" when IsAnyTime => first,
             "place" => part.Single().Split(',').Min(it => Since("place", it) ?? Since("county", it)),
             "from" => Day >= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
@@ -51,6 +51,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         ["forWhom"] = ["relatives", "young-people", "staff"],
         ["join"] = ["walk-in", "contact-first", "sign-up"],
         ["online"] = ["true", "false"],
+        ["activities"] = ["false"],
         ["anyTime"] = ["true"],
         ["placeholder"] = ["true"],
         ["topic"] = ["hope", "meaning", "identity"],
@@ -101,7 +102,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         var forWhom = Some("forWhom");
         var id = await Post("/v1/updates", new
         {
-            owner, topics, networks, tags = Shouted(tags), texts = Texts(word), inviteCentres = new[] { other }, inviteMembers = Choices["member"],
+            owner, topics, networks, tags = Respelt(tags), texts = Texts(word), inviteCentres = new[] { other }, inviteMembers = Choices["member"],
             audience = number == 0 ? "members" : "public", publish = number != 1, material = kind == "" ? null : new { kind, forWhom },
         });
         WrittenItem item = new("news", id, Today);
@@ -128,7 +129,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         var access = town is null || date is null ? "contact-first" : One("walk-in", "contact-first");
         var id = await Post("/v1/offerings", new
         {
-            owner, kind, town, topics, tags = Shouted(tags), texts = Texts(word), access, forWhom, publish = isPublic, from = date, until = date,
+            owner, kind, town, topics, tags = Respelt(tags), texts = Texts(word), access, forWhom, publish = isPublic, from = date, until = date,
             times = date is null ? [] : new[] { new { days = new[] { weekday }, starts = "12:00", ends = "13:00" } },
         });
         WrittenItem item = new("activities", id, day);
@@ -144,7 +145,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         var (network, format) = (One(Choices["network"]), place is null ? "digital" : "physical");
         var id = await Post("/v1/activities", new
         {
-            owner, kind, title, topics, network, place, listed, tags = Shouted(tags), format,
+            owner, kind, title, topics, network, place, listed, tags = Respelt(tags), format,
             starts = $"{day:O}T12:00", ends = $"{day:O}T13:00",
             pools = new Dictionary<string, object> { [format] = new { capacity = 9 } },
         });
@@ -240,7 +241,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
 
     private string[] Some(string parameter) => [.. Choices[parameter].Where(_ => random.Next(5) < 2)];
 
-    private string[] Shouted(string[] values) => [.. values.Select(it => One(it, it.ToUpperInvariant()))];
+    private string[] Respelt(string[] values) => [.. values.Select(it => One(it, it.ToUpperInvariant(), $"#{it}"))];
 
     private static object[] Texts(string word) =>
         [new { language = "nb", title = "Nytt", body = $"Ta med {word}." }, new { language = "nn", title = "Nyhende", body = "Kom." }];

@@ -40,6 +40,7 @@ public sealed partial class SelectingInEveryFormat
             // News comes first, because activities and responses announce themselves there.
             await WriteAndCompareNews();
             await WriteAgendaAndResponses();
+            await CompareNewsWithoutActivities();
             await Compare(PublicList.Agenda, ["drop-in", "course", "seminar"], content.Today.AddDays(1));
             await Compare(PublicList.Responses, ["response", "oral-hearing"], content.Today.AddDays(-3));
         }
@@ -114,6 +115,19 @@ public sealed partial class SelectingInEveryFormat
         }
     }
 
+    /// <summary>Announcements of responses stay, and so do those of activities at the address without the parameter.</summary>
+    private async Task CompareNewsWithoutActivities()
+    {
+        var all = await Read($"/v1/feeds/all?from={firstDay:O}");
+        var newest = (await partner.Get("/v1/feeds/all?limit=100")).Items;
+        var announcements = newest.Where(it => it.TryGetProperty("activity", out _)).Select(it => $"{it.GetProperty("update")}").ToArray();
+
+        Assert.NotEmpty(announcements);
+        await CompareFormats(PublicList.Of(FeedId.All), "activities=false&", [.. all.Except(announcements)]);
+        Same(all.Except(announcements).Take(ShareChoice.Shown), await Read("/del"), "/del");
+        Same(await Read("/v1/feeds/all"), await Read("/v1/feeds/all?activities=true"), "activities=true");
+    }
+
     /// <summary>No selection, then each parameter alone, then several at once.</summary>
     private async Task Compare(PublicList list, string[] kinds, DateOnly since)
     {
@@ -155,7 +169,7 @@ public sealed partial class SelectingInEveryFormat
     /// <summary>The lists of single resources have orders of their own.</summary>
     private async Task CompareOtherLists(PublicList list, string[] parameters, string query, string[] expected)
     {
-        if (list.Feed == FeedId.All && !parameters.Any(it => it is "q" or "placeholder"))
+        if (list.Feed == FeedId.All && !parameters.Any(it => it is "q" or "placeholder" or "activities"))
         {
             Same(expected, (await Read($"/v1/updates?{query}limit=6")).Order(), $"/v1/updates?{query}");
         }
@@ -174,7 +188,7 @@ public sealed partial class SelectingInEveryFormat
             return [$"{since.AddDays(random.Next(2) + (name == "to" ? 1 : 0)):O}"];
         }
 
-        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" ? 1 : random.Next(1, 3);
+        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "activities" ? 1 : random.Next(1, 3);
         var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
         return values.Select(it => content.One(it, it.ToUpperInvariant()));
     }
