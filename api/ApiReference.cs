@@ -5,9 +5,12 @@ namespace NetworkBackend.Api;
 /// <summary>The texts of the API reference that belong to no single operation.</summary>
 internal static class ApiReference
 {
-    private const string Description =
-        """
+    private static string Description =>
+        $"""
         News, networks, members and joint consultation responses of the user-run recovery centres.
+        The three main jobs need only these operations:
+
+        {string.Join('\n', MainJobs.All.Select(it => it.ToMarkdown()))}
 
         `/docs` has this reference as web pages, and `/docs/manual` has a quickstart and the conventions that all operations share.
         Each error code has a page under `/problems`. Responses may gain fields and enum values. Requests with unknown fields are rejected.
@@ -17,6 +20,7 @@ internal static class ApiReference
     public static ReferenceTexts Texts { get; } = new()
     {
         Description = Description,
+        Jobs = MainJobs.All,
         Tags = ApiConcepts.Chapters().ToDictionary(it => it.Name, it => it.Description, StringComparer.Ordinal),
         Parameters = new Dictionary<string, string>(StringComparer.Ordinal)
         {

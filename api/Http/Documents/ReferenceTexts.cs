@@ -9,6 +9,9 @@ internal sealed record ReferenceTexts
     /// <summary>Descriptions of the groups of operations, by name.</summary>
     public required IReadOnlyDictionary<string, string> Tags { get; init; }
 
+    /// <summary>The jobs whose operations are listed before all chapters.</summary>
+    public IReadOnlyList<MainJob> Jobs { get; init; } = [];
+
     /// <summary>The chapters in their order.</summary>
     public IReadOnlyList<TagGroup> Groups { get; init; } = [];
 

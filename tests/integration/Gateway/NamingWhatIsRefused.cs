@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
 using NetworkBackend.Api.Http.Auth;
 using NetworkBackend.Api.Http.Problems;
@@ -27,6 +28,9 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         ("registerSource", "source.address_taken"),
         ("changeSource", "source.address_taken"), ("writeComment", "comment.no_open_thread"), ("resolveThread", "comment.no_open_thread"),
     ];
+
+    /// <summary>Refusals of another grain, which the operation reads as an empty result.</summary>
+    private static readonly (string Operation, string Code)[] discarded = [("closeCentre", "source.list_not_yours")];
 
     private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -69,6 +73,29 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         Assert.DoesNotContain("update.not_owner", Codes(reachable, "getUpdate"));
     }
 
+    [Theory]
+    [InlineData("Consultations", "consultation response section verdict amendment comment finding submission", "")]
+    [InlineData("Activities", "activity registration certificate offering proceedings evaluation",
+        "draftUpdate beginResponse putSection removeActivityFromNetwork")] // the first three can copy an activity's minutes
+    [InlineData("News", "update consent source recommendations", "")]
+    [InlineData("Operations", "webhook audit", "")]
+    public void the_codes_of_an_area_are_listed_only_for_related_operations(string area, string prefixes, string related)
+    {
+        Reachable reachable = new();
+        var chapters = Api.ReferenceGroups.All.Single(it => it.Name == area).Tags;
+        var unrelated = endpoints.ExceptBy(related.Split(' '), NameOf)
+            .Where(it => !it.Metadata.GetRequiredMetadata<ITagsMetadata>().Tags.Any(chapters.Contains));
+
+        var strays =
+            from endpoint in unrelated
+            from code in Codes(reachable, NameOf(endpoint))
+            where prefixes.Split(' ').Contains(code.Split('.')[0])
+            select $"{NameOf(endpoint)}, {code}: {string.Join(" < ", reachable.Way(Begins(endpoint).First(), code))}";
+
+        var found = string.Join('\n', strays);
+        Assert.True(found.Length == 0, found);
+    }
+
     private string Text()
     {
         Reachable reachable = new();
@@ -85,7 +112,10 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     {
         var of = endpoints.Where(it => NameOf(it) == operation).ToArray();
         var common = of.SelectMany(it => OperationErrors.Common(it.Metadata.GetMetadata<Operation>()!, MethodOf(it)));
-        return reachable.From(of.SelectMany(Begins)).Concat(byTheDatabase.Where(it => it.Operation == operation).Select(it => it.Code)).Except(common);
+        return reachable.From(of.SelectMany(Begins)).Concat(ListedIn(byTheDatabase)).Except(ListedIn(discarded)).Except(common);
+
+        IEnumerable<string> ListedIn((string Operation, string Code)[] table) =>
+            table.Where(it => it.Operation == operation).Select(it => it.Code);
     }
 
     /// <summary>Where the work on a request begins: its handler, and what binds the handler's parameters. That of a body is the same for all.</summary>

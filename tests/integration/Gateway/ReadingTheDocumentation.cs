@@ -44,6 +44,17 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_operations_of_the_main_jobs_come_first()
+    {
+        var lists = (await Pages())["/docs"].QuerySelectorAll("ul.operations").Take(3);
+
+        Assert.Equal(
+            ["/docs/updates#draftUpdate", "/docs/consultations#discoverConsultation", "/docs/activities#proposeActivity"],
+            lists.Select(it => it.QuerySelector("a")!.GetAttribute("href")));
+        Assert.Equal(Api.MainJobs.All.Select(it => it.Operations.Count), lists.Select(it => it.ChildElementCount));
+    }
+
+    [Fact]
     public async Task takes_nothing_from_elsewhere_and_runs_nothing()
     {
         Assert.All(await Pages(), page =>

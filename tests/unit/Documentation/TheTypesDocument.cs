@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using NetworkBackend.Api.Waiting;
 using NetworkBackend.Changes;
 using NetworkBackend.Tests.Start;
 using NetworkBackend.Waiting;
@@ -27,7 +28,7 @@ public partial class TheTypesDocument
 
             ## Tasks
 
-            These [tasks](../api/organisations.md#tasks) can wait for a centre's staff.
+            These [tasks](../api/organisations.md#tasks) can wait for a centre's staff. The reference of `GET /v1/centres/{"{id}"}/waiting` says in which further cases a program cannot clear one.
 
             | type | to do |
             |---|---|
@@ -66,7 +67,9 @@ public partial class TheTypesDocument
             it => it.Contains("class WaitingTypes", StringComparison.Ordinal) || it.Contains("class RestoreTaskTypes", StringComparison.Ordinal)));
         var comments = Constant().Matches(source).ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
         Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary of one line."));
-        return WaitingTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]} |");
+        return WaitingTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
+
+        static string WhoClears(string type) => WaitingApiRules.ClearedByPeople.Contains(type) ? " Only a person can clear it." : "";
     }
 
     private static IEnumerable<string> Metrics()

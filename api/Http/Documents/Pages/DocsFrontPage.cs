@@ -4,7 +4,7 @@ using System.Text;
 
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
-/// <summary>The front page: where each reader begins, and each operation in one line.</summary>
+/// <summary>The front page: where each reader begins, the main jobs, and each operation in one line.</summary>
 internal static class DocsFrontPage
 {
     private const string Introduction =
@@ -22,13 +22,18 @@ internal static class DocsFrontPage
         """;
 
     /// <summary>The page with those operations that have every word of the filter.</summary>
-    public static string Of(IReadOnlyList<Chapter> chapters, string filter)
+    public static string Of(IReadOnlyList<Chapter> chapters, IReadOnlyList<MainJob> jobs, string filter)
     {
         var words = filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToArray();
         var found = chapters.Select(it => it.Matching(words)).Where(it => it.Entries.Count > 0).ToArray();
         var total = chapters.Sum(it => it.Entries.Count);
         var count = words.Length == 0 ? $"All {total}" : $"{found.Sum(it => it.Entries.Count)} of {total}";
         StringBuilder page = new(Introduction);
+        if (words.Length == 0)
+        {
+            ListJobs(page, jobs, chapters);
+        }
+
         page.Append(CultureInfo.InvariantCulture, $"""
             <h2 id="operations">{count} operations</h2>
             <form action="/docs#operations" role="search">
@@ -54,14 +59,34 @@ internal static class DocsFrontPage
         return page.ToString();
     }
 
+    private static void ListJobs(StringBuilder page, IReadOnlyList<MainJob> jobs, IReadOnlyList<Chapter> chapters)
+    {
+        page.Append("<h2 id=\"main-jobs\">The main jobs</h2>\n");
+        foreach (var job in jobs)
+        {
+            var items =
+                from operation in job.Operations
+                from chapter in chapters
+                from entry in chapter.Entries
+                where entry.Name == operation.Name
+                select ListItem(chapter, entry);
+            page.Append(CultureInfo.InvariantCulture, $"""
+                <h3>{WebUtility.HtmlEncode(job.Name)} (<a href="{job.WalkThrough}">walk-through</a>)</h3>
+                <ul class="operations">{string.Concat(items)}</ul>
+                """);
+        }
+    }
+
+    private static string ListItem(Chapter chapter, Entry entry) =>
+        $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.Line(entry)}</a> <span>{Layout.Marked(entry.Summary)}</span></li>\n";
+
     private static void ListOperations(StringBuilder page, Chapter chapter)
     {
         page.Append(CultureInfo.InvariantCulture, $"<h4><a href=\"{chapter.Address}\">{WebUtility.HtmlEncode(chapter.Name)}</a></h4>\n");
         page.Append(CultureInfo.InvariantCulture, $"<p>{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n");
         foreach (var entry in chapter.Entries)
         {
-            page.Append(CultureInfo.InvariantCulture,
-                $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.Line(entry)}</a> <span>{Layout.Marked(entry.Summary)}</span></li>\n");
+            page.Append(ListItem(chapter, entry));
         }
 
         page.Append("</ul>\n");

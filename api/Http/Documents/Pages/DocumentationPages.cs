@@ -8,7 +8,7 @@ using MenuGroup = (string Name, System.Collections.Generic.IReadOnlyList<(string
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>All pages under <c>/docs</c>, rendered once from the OpenAPI document and the manual.</summary>
-internal sealed class DocumentationPages(DocumentEndpoint description, Examples examples) : ISingleton
+internal sealed class DocumentationPages(DocumentEndpoint description, Examples examples, ReferenceTexts texts) : ISingleton
 {
     private const string FrontPage = "/docs";
 
@@ -50,8 +50,8 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         return new(chapters, pages.ToFrozenDictionary(StringComparer.Ordinal));
     }
 
-    private static Representation Front(IReadOnlyList<Chapter> chapters, string filter) =>
-        Page(FrontPage, "Recovery network API", DocsFrontPage.Of(chapters, filter), MenuOf(chapters));
+    private Representation Front(IReadOnlyList<Chapter> chapters, string filter) =>
+        Page(FrontPage, "Recovery network API", DocsFrontPage.Of(chapters, texts.Jobs, filter), MenuOf(chapters));
 
     private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
         [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];

@@ -7,6 +7,7 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Tests.Architecture;
+using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.Gateway.Described;
 
@@ -28,8 +29,11 @@ internal sealed class Reachable
     private static readonly string[] left =
     [
         "DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals), "OutagePages.Await",
-        "AltTextChange",
+        "AltTextChange", "IMailerGrain.LookNow", "AuditVisibility",
     ];
+
+    /// <summary>Code in the grains that returns one of these has no way to pass on the refusals that it meets.</summary>
+    private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<WaitingTask>>)];
 
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
     private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies = [];
@@ -107,12 +111,23 @@ internal sealed class Reachable
     private IEnumerable<MethodBase> Called(MethodBase method)
     {
         var type = method.DeclaringType;
+        if (DiscardsRefusals(method))
+        {
+            return [];
+        }
+
         return type is null || !ours.Contains(type.Assembly) || IsOfTheJournal(type, method)
             || left.Contains(type.Name) || left.Contains($"{type.Name}.{method.Name}") ? []
             : type.IsInterface ? Implementations((MethodInfo)method)
             : method.IsConstructor && type.IsAssignableTo(typeof(IResult)) ? [method, type.GetMethod(nameof(IResult.ExecuteAsync))!]
             : method.IsAbstract ? types.Where(type.IsAssignableFrom).Select(it => it.GetMethod(method.Name, Everything)).OfType<MethodBase>()
             : [method];
+    }
+
+    private static bool DiscardsRefusals(MethodBase method)
+    {
+        var isInGateway = method.Module.Assembly == typeof(Problem).Assembly;
+        return !isInGateway && method is MethodInfo function && resultsWithoutRefusal.Contains(function.ReturnType);
     }
 
     /// <summary>True for the journal itself, but not for a refusal that concepts share.</summary>
