@@ -13,6 +13,11 @@ internal static class ActivityApiRules
         and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
         that withdrew its consent is not added again. Topics, tags and networks that were added to the update stay. A
         member's announcement is withdrawn when it loses its last network.
+
+        No announcement is published for an activity that is unlisted or over, or if the key's scopes lack
+        `updates.publish`. After `announce: false`, later changes do not publish one either. If you edit the
+        announcement's text, your text stays until a fact that the announcement states is changed in the activity. The
+        announcement lists the days of a course, and names those on which people should ring first.
         """);
 
     public static ApiRule Cancelling => new([ActivityOperations.CancelRegistration], """
@@ -93,8 +98,7 @@ internal static class ActivityApiRules
     public static ApiRule Rejoining => new([ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity], """
         Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
 
-        Partners, and the centre whose house a confirmed activity names, answer with the same two requests. Without an
-        invitation, accepting makes nobody an organiser. See
+        Partners, and the centre whose house a confirmed activity names, answer with the same two requests. See
         [Partners and hosts](/docs/manual/api/activities#partners-and-hosts).
         """);
 
@@ -136,6 +140,11 @@ internal static class ActivityApiRules
 
         If you change an activity's `format` or schedule after all its participants' names were erased, every active
         registration is cancelled with the cause `erased`, because nobody can be notified.
+
+        `ends` without `starts` shortens or lengthens the last day of a course, and drops the days after it. E-mails,
+        participants' pages and feeds name a dropped day until it has passed. While days remain, participants can leave
+        and keep the days that they attended, organisers can add people, and vacant seats are offered to the waiting
+        list.
         """);
 
     public static ApiRule Seats => new([ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity], """
@@ -150,6 +159,9 @@ internal static class ActivityApiRules
 
         `askParticipants: true` opens the standard evaluation, as the desk does: five standard questions for 14 days.
         The evaluation opens only if at least three people attended, or five if the activity has a commissioner.
+
+        Repeat the request to correct the head count in `attended`. If you also recorded individual attendance, the
+        higher of the two numbers is used.
         """);
 
     public static ApiRule Tags => new([ActivityOperations.ChangeActivity], """
@@ -175,5 +187,64 @@ internal static class ActivityApiRules
         It gets `404` if it tries to correct, cancel or erase any other registration. If it registers a person whom
         others have already registered, it gets `201`, and creates a [repeated
         sign-up](/docs/manual/privacy/access#repeated-sign-ups).
+        """);
+
+    public static ApiRule Network => new([ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity], """
+        **Network.** `network` must be a network in which the owner may post. In a centre's activity, a co-organising
+        centre can also name a network that it coordinates.
+        """);
+
+    public static ApiRule Declining => new([ActivityOperations.LeaveActivity], """
+        | who says no | what happens |
+        |---|---|
+        | a partner | It leaves `partners`, and cannot be added again until it agrees (`409 activity.partner_declined`). |
+        | a commissioner | The public page, the report and public responses no longer name it. It keeps all its restrictions, and the sign-up form and participants' pages still name it. |
+        | the host, also by declining an invitation or by leaving as organiser | The activity says [*Ring first*](/docs/manual/api/activities#ring-first). |
+
+        After a no, the owner has the task `activity.reshaped`.
+        """);
+
+    public static ApiRule HostTasks => new([ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity], """
+        **The host** is the centre whose house the activity names in `location`.
+
+        | change | the host's task |
+        |---|---|
+        | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
+        | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Ring first*. |
+        | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
+
+        A host that co-organises gets the organisers' task instead.
+        """);
+
+    public static ApiRule Partners => new([ActivityOperations.Register, ActivityOperations.ListRegistrations], """
+        A partner can list, read, correct, cancel and erase only the registrations that it made. It sees only the
+        details that it sent and that nobody else has changed since. Webhooks about offered seats go only to the
+        organisers, so partners must poll the registration's `state`.
+        """);
+
+    public static ApiRule Lists => new([ActivityOperations.RegisterSeveral], """
+        The request takes up to 100 rows and returns the `status` of each in `items`, with the `registration`, or the
+        `code` and `detail` of an error. If you correct the list and send it again, use a new `Idempotency-Key`, or
+        none. Give the `privateLink` to people who have no e-mail address: only the first response contains it, but
+        staff can also show it at the desk.
+        """);
+
+    public static ApiRule Retention => new([ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity], """
+        | erased | when |
+        |---|---|
+        | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
+        | notes and answers of a cancelled registration | at once; the other details seven days later |
+        """);
+
+    public static ApiRule Courses => new([ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity], """
+        **Courses.** The first day of a course begins at `starts`, and its last day ends at `ends`. All other hours come
+        from the sessions. If two of its days are more than three days apart, a `starts` or `ends` that is over a day
+        away from the nearest session does not lengthen any day. It only widens the period in which you can add
+        sessions.
+        """);
+
+    public static ApiRule RingFirst => new([ActivityOperations.GetActivity], """
+        `ringFirst` lists the days that may not take place, each with `date`, `state` and `cause`. The field is left out
+        if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
         """);
 }

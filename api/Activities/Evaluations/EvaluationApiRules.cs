@@ -19,4 +19,8 @@ internal static class EvaluationApiRules
         [`commissioner`](/docs/manual/api/activities#plan), `hiddenBelow` is at least 5. Nobody sees results while the
         evaluation is open, because comparing them before and after a person answers would reveal that answer.
         """);
+
+    public static ApiRule Changing => new([EvaluationOperations.PutEvaluation], """
+        After the first answer, only the closing time, `until`, can change.
+        """);
 }

@@ -37,4 +37,14 @@ internal static class OfferingApiRules
         `409 offering.ended`. You can also erase all texts of an ended offering with `POST …/redactions` `{ reason }`,
         which keeps its attendance counts.
         """);
+
+    public static ApiRule Networks => new([OfferingOperations.CreateOffering, OfferingOperations.ChangeOffering], """
+        If you create an offering without `shownIn`, those of its `networks` that the centre may use are copied into
+        that field. Later, change `shownIn` itself, because `networks` then counts only for members-only offerings.
+        """);
+
+    public static ApiRule Counts => new([OfferingOperations.PutOfferingDate], """
+        Only the centre sees how many `came` on each date. Other readers see `years`, which has the total of each past
+        year, if it is at least five.
+        """);
 }

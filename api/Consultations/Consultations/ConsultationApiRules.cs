@@ -67,7 +67,7 @@ internal static class ConsultationApiRules
         | `verdict` | the statements with which a centre explained its verdicts | `centre` |
         | `reason` | the reasons for reopening and abandoning the response | |
         | `file` | the submitted file, and the contact details in it | |
-        | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file | |
+        | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file. Every output then says "Uten tittel" (untitled) | |
 
         While the response is in progress, you can erase only earlier versions of a section or statement, so write a new
         version first. Once the response is submitted or abandoned, you can erase current texts too. That also erases

@@ -13,20 +13,16 @@ internal static class JointTextApiRules
         as the deadline, and it moves with `heldAt`. The schedule counts back from `heldAt`, and the consultation closes
         then. Notes that are `ready` can still be submitted afterwards. If `notesDue` is before the end of the
         sign-off, the reminders count back from it.
-        """);
 
-    public static ApiRule FromTheDesk => new(
-        [ConsultationOperations.PutSection, ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse],
-        """
-        A text with `leadFinishes` takes comments, amendments and the lead's corrections while it is `signing` or
-        `ready`, also after the deadline. A correction makes dissents and abstentions lapse too, and is refused if it
-        has unconfirmed findings. The lead can submit the text as soon as the quorum rule allows it. Except in an
-        op-ed, each no is printed, also below the quorum. `abstain` is a no without words.
+        The parties can still sign after `notesDue`. Lists have op-eds only with `?kind=op-ed`.
         """);
 
     public static ApiRule Extending => new([ConsultationOperations.ChangeConsultation], """
         If the schedule has ended the sign-off, a later deadline or schedule resumes the work where it stopped. That
         does not apply after the lead has ended the sign-off or abandoned the response.
+
+        When `heldAt` of an oral hearing changes, every party gets a task. The deadline cannot be after the hearing. A
+        submitted file keeps the time that it was made with. `network` can still be corrected after the submission.
         """);
 
     public static ApiRule Adding => new([ConsultationOperations.AddParty], """
@@ -41,7 +37,7 @@ internal static class JointTextApiRules
         """);
 
     public static ApiRule HandingOver => new([ConsultationOperations.HandOverResponse], """
-        The former lead remains a party. When a lead closes down, its successor inherits the lead if it takes part.
+        The former lead remains a party. When a lead closes down, its successor inherits the lead as soon as it takes part.
         """);
 
     public static ApiRule Reopening => new([ConsultationOperations.ReopenResponse], """
@@ -54,10 +50,50 @@ internal static class JointTextApiRules
         changed the same sentence in another way. The same change counts once. If it collides,
         accepting returns `409 amendment.collides`, and `collision` shows the first such passage. Its
         author can then renew it, also after a rejection. That creates a new amendment, and an open one becomes `rejected`.
+
+        A change to an item of a list also collides with a change to the sentence that introduces the list.
         """);
 
     public static ApiRule Printing => new([ConsultationOperations.SubmitResponse, ConsultationOperations.EndSigning], """
         Submit an op-ed when the newspaper has printed it. It names only those who signed. Its sign-off has no last day, so
         with `submit-for-signers` its lead can end the sign-off below the quorum.
+
+        If only member organisations signed an op-ed, its announcement stays a draft, which the lead can choose to
+        publish.
+        """);
+
+    public static ApiRule Cancelled => new([ConsultationOperations.GetConsultation], """
+        If the server follows the list of hearings of Stortinget, the Norwegian parliament, and a hearing is cancelled
+        there, the consultation gets `cancelled: true`. The calendar and the feed show it as cancelled until its day.
+        Every party gets a task, and the other tasks and reminders stop. They resume if the hearing is listed again.
+        """);
+
+    public static ApiRule LeadFinishes => new([ConsultationOperations.BeginResponse], """
+        **With `leadFinishes`**, the deadline is the only date, and reminders are sent 7, 2 and 1 days before it. At the
+        deadline, the consultation closes and the parties' tasks end. Verdicts, corrections and the submission remain
+        possible afterwards. Comments and amendments go on while the response is `signing` or `ready`.
+        """);
+
+    public static ApiRule Correcting => new([ConsultationOperations.PutSection, ConsultationOperations.AcceptAmendment], """
+        **Corrections with `leadFinishes`.** Once the parties have been asked, only the lead writes sections or accepts
+        amendments. Every party that has answered is then asked again, including those that said no. The same happens
+        after a new `title`, `issuer` or `reference`. These parties get a task, even after the deadline, and an e-mail
+        at once unless they have turned e-mail off.
+
+        A correction with new findings of personal data is refused with `409 response.findings_open`, and is not saved.
+        A person must make that correction at the desk, which asks them to confirm the findings.
+        """);
+
+    public static ApiRule Finishing => new([ConsultationOperations.SubmitResponse], """
+        **With `leadFinishes`**, the lead can submit as soon as the quorum rule allows it. Unless the lead chose a
+        quorum, one signature on the current text is enough.
+
+        - The letter leaves out a signature that lapsed with a correction, and never names a party without a verdict.
+        - A no that was not repeated after a correction is printed as concerning an earlier draft, and has
+          `forEarlierDraft`.
+        - Except in an op-ed, every no is printed, even if the quorum is missed. `abstain` is printed as "Signerer ikke"
+          (does not sign).
+        - If the lead has not signed, the letter names the signers as its senders, and the desk suggests no contact
+          person.
         """);
 }

@@ -12,4 +12,10 @@ internal static class HubApiRules
         subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
         `hub.mode=denied`.
         """);
+
+    public static ApiRule Subscribing => new([HubOperations.AskHub], """
+        `hub.callback` must be a public http or https URL on port 80, 443, or 1024 and above, without redirects.
+        `hub.lease_seconds` can be from 5 minutes to 30 days, and is 10 days by default. `hub.secret` must have less
+        than 200 bytes.
+        """);
 }

@@ -43,4 +43,17 @@ internal static class WebhookApiRules
         - With a `tag` other than the [suggested ones](/docs/manual/partners/selections#tags), you get a deletion for
           each update that lost any tag outside the suggested ones, or was withdrawn while it had one.
         """);
+
+    public static ApiRule Registering => new([WebhookOperations.RegisterWebhook], """
+        Operators omit `organisation` to register a webhook that belongs to the operators.
+
+        The URL must be public, http or https, on port 80, 443, or 1024 and above. Redirects are not followed.
+
+        The same request with the same `Idempotency-Key` returns the secret again, as long as that secret is valid.
+        """);
+
+    public static ApiRule Enabling => new([WebhookOperations.ChangeWebhook], """
+        A webhook that you enable again gets new changes, and deliveries that were pending, which are kept for 30 days.
+        Use a replay for changes that happened while it was disabled.
+        """);
 }

@@ -7,6 +7,10 @@ internal static class FileApiRules
     public static ApiRule Download => new([FileOperations.DownloadFile], """
         The server finds the file by its id, whatever `{name}` is, and supports `Range`. Resume an interrupted download
         with `If-Range` or `If-Match`, so that two versions are never mixed.
+
+        A file is public while it is attached to a page, or to the current or an earlier revision of a public update. To
+        download any other file, you need a key of its owner, or of an organisation that may read the update. Browsers
+        download each file, and never open it as a page of this server.
         """);
 
     public static ApiRule Extraction => new([FileOperations.UploadFile], """
@@ -20,5 +24,10 @@ internal static class FileApiRules
         for all files of a request, so the response comes within 50 seconds of the upload's last byte. If the time runs
         out before extraction starts, the file is stored with `textRead: nothing`. To have it searched and checked,
         upload it again later.
+        """);
+
+    public static ApiRule Limits => new([FileOperations.UploadFile], """
+        PDF, Word, PowerPoint, Excel, OpenDocument and EPUB files can be up to 100 MiB each. An update or a page can
+        have up to 20 files. A file that is attached to no update or page is deleted after 30 days.
         """);
 }

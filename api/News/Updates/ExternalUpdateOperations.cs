@@ -28,18 +28,31 @@ internal static class ExternalUpdateOperations
         case counts. It can be a URL: percent-encode it, also its slashes. Publishing, and changing what is published, also
         need `updates.publish`. A member organisation has to name one of its `networks`.
 
-        Once the update was edited, withdrawn or erased at the desk or under `/v1/updates`, it is `locked`: this request
-        changes nothing, and returns `200` with the result `ignored`. A post with a text that was erased is ignored too.
-        Changing tags, topics or networks, publishing a draft, deleting a picture or erasing only an earlier revision
-        does not lock the update. Labels that staff added stay, and those that they removed stay away.
+        | event | effect | `result` |
+        |---|---|---|
+        | You send a new post. | It is published with its `originalDate`, among the news of that time. With `publish: false`, staff get a draft. | `created` |
+        | You send it again. | Nothing happens, also with another key. | `unchanged` |
+        | You send it with changes. | It is corrected. [Consent](/docs/manual/api/updates#consent) works as for any update. | `changed` |
+        | You delete it, and send it later. | It is withdrawn, and then returns with the same id and date. | `changed` |
+        | The same, but it was published and you send `publish: false`. | It stays withdrawn until you send it without that. | `ignored` |
+        | A source or the WordPress import has brought it. | You take that update over, and it keeps its id, date, files, gallery, tags, topics and networks. | `changed` |
+        | The same, but it is published and you send `publish: false`. | It stays as it is. You can delete it. | `ignored` |
+        | Staff change its tags, topics or networks. | Those that they added stay, and those that they removed stay away. Your corrections still arrive. | `changed` |
+        | Staff edit anything else, or withdraw or erase it. | It is `locked`, and no longer follows your website. You can still delete it, and it then stays withdrawn. | `ignored` |
+        | Staff have written the same news here. | Their update stays, also if you delete the post. | `ignored` |
 
-        `originalUrl` identifies the post among those that a source or the WordPress import has brought. That update is
-        then `changed`, and keeps its id, files, gallery and labels. The post is `ignored` if staff have edited,
-        withdrawn or erased that update, if they wrote the same news here, or if it is published and you send a draft.
-        Relative links in the texts are resolved against `originalUrl`.
+        An ignored post returns `200`. A post with a text that was erased is ignored too. Changes under `/v1/updates`
+        lock an update just as changes at the desk do. Publishing a draft, deleting a picture or erasing only an earlier
+        revision does not lock it.
 
-        With `"publish": false`, your own published post is still corrected at once. If you have deleted it, or send it
-        under a new id, the draft is `ignored`.
+        `originalUrl` identifies the post among those that a source or the WordPress import has brought. Relative links
+        in the texts are resolved against it.
+
+        With `"publish": false`, your own published post is still corrected at once. If you send it under a new id, the
+        draft is `ignored`.
+
+        A `PUT` removes what you sent before and now omit. Your request decides the main picture, so an imported one is
+        removed even if you send none. The first picture of an imported gallery then takes its place.
 
         A changed `originalDate` has no effect after the publication. Each organisation is invited only once, and a network
         that has removed the update is left out. If you send back what you read, give `files` as ids, and add

@@ -82,4 +82,29 @@ internal static class UpdateApiRules
     public static ApiRule Withdrawing => new([UpdateOperations.WithdrawUpdate], """
         Withdrawing an update again with another `reason` replaces and erases the earlier reason.
         """);
+
+    public static ApiRule Announcements => new([UpdateOperations.GetUpdate], """
+        An update that the server publishes about an activity or a joint text names it in `activity` or `consultation`.
+        A withdrawn update has no `activity`, because the id of an unlisted activity is its private link.
+        """);
+
+    public static ApiRule Pictures => new([UpdateOperations.ReviseUpdate], """
+        **Pictures.** `pictures` replaces the stored list. `picture` is always the first of them: another id replaces
+        only that picture, and an empty string removes only that one.
+
+        If you send back what you read, change either `picture` or `pictures`. The field that differs from the stored
+        update counts. The server answers `422 update.pictures_ambiguous` if both differ, or if the request may be a
+        repeat that would undo its own change. Then send only one of the fields.
+        """);
+
+    public static ApiRule AskingAgain => new([UpdateOperations.ReviseUpdate], """
+        Once the text has changed, the owner can ask a centre that declined or withdrew again, with `askAgain` in a
+        `PATCH`. The same request can change the text. `inviteCentres` never asks a centre twice.
+        """);
+
+    public static ApiRule Audience => new([UpdateOperations.ReviseUpdate], """
+        A centre agrees to co-publish for a particular audience. So `audience` cannot change once a centre is invited or
+        the update is published (`409 update.audience_fixed`). From then on, you can remove networks from a members-only
+        update, but not add any.
+        """);
 }

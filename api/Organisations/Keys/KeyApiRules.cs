@@ -14,4 +14,12 @@ internal static class KeyApiRules
         credential returns the secret again as long as the API key is valid, and `410 key.gone` afterwards. So keep such
         an `Idempotency-Key` as secret as the API key, and make it impossible to guess.
         """);
+
+    public static ApiRule Rotation => new([KeyOperations.RotateKey], """
+        A personal key can rotate itself, but not the person's other keys.
+
+        The new key shares the old one's idempotency keys, so a write that you repeat with the new key is not carried
+        out twice. This does not hold for issuing and rotating keys, or for the registrations of a personal key. A
+        separately issued key shares no idempotency keys.
+        """);
 }

@@ -61,4 +61,10 @@ internal static class NetworkApiRules
         The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
         staff acknowledge that task at the desk.
         """);
+
+    public static ApiRule Closing => new([NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork], """
+        After a network's last day, attempts to join, leave, synchronise members or add updates return
+        `409 network.closed`. Coordinators can still add updates. Centres can still correct and withdraw their updates.
+        Operators can still record past memberships, and reopen the network by setting a later last day.
+        """);
 }

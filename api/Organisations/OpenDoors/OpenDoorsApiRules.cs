@@ -24,6 +24,15 @@ internal static class OpenDoorsApiRules
 
         24 and 31 December and Easter Saturday are not public holidays. On these days, a centre that is usually open is
         `ring-first` until it adds an exception for that day.
+
+        The response says how the server understood `place`:
+
+        | field | meaning |
+        |---|---|
+        | `place` | the place that the server chose, with its county if other places have that name |
+        | `others` | other places that may be meant; send one of them as `place` to choose it |
+        | `guessed` | true if the text does not name the place for certain, as with `elvrum`: tell people which place the server chose |
+        | `far` | true if every centre that takes visits is more than 60 km away: suggest contact by telephone or video before you list the centres |
         """);
 
     public static ApiRule Midnight => new(

@@ -21,4 +21,16 @@ internal static class AuditApiRules
         Operators can verify the whole log or one `stream`. Leaders can verify only a stream whose events appear in
         their own audit log.
         """);
+
+    public static ApiRule Readers => new([AuditOperations.ListAudit], """
+        Besides what was done on its behalf, an organisation's leaders see changes to its profile, memberships, staff,
+        keys and updates. For an update that their organisation was invited to co-publish, they see the changes since
+        the invitation.
+
+        `data` never has a meeting link, an op-ed's headline or a participant's details. After your organisation has
+        declined or left an unpublished activity or a joint text, the entries with the texts of others have an empty
+        `data`.
+
+        A request searches at most 1,000 events, so a page can be short or empty and still have a `next`.
+        """);
 }

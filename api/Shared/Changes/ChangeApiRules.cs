@@ -30,5 +30,9 @@ internal static class ChangeApiRules
         `leftOut` lists public data that is not included, with URLs. Exported activities have no numbers of
         participants, because these change without an entry in the change log
         ([why](/docs/manual/design/feeds#exports)).
+
+        You can read the parts in any order, in parallel and more than once. A part omits data that was withdrawn after
+        the export began, and always has the current opening hours and texts of offerings. Its hash can therefore differ
+        from the listed `sha256`.
         """);
 }
