@@ -186,6 +186,10 @@ public sealed partial record ConsultationView(
     [Id(0)]
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
+    /// <summary>What neither its state nor the caller's role refuses now; empty in lists.</summary>
+    [Id(1)]
+    public ImmutableArray<ConsultationAction> Actions { get; init; } = [];
+
     /// <summary>When the text has to be ready: at an oral hearing, or else at the deadline.</summary>
     public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
 

@@ -286,6 +286,17 @@ public sealed partial record ResponseView(
     /// <summary>True if the parties can give or change their verdicts now.</summary>
     [Id(11)]
     public bool TakesVerdicts { get; init; }
+
+    /// <summary>What neither its state nor the caller's role refuses now. A step that is taken already is left out.</summary>
+    [Id(12)]
+    public ImmutableArray<ResponseAction> Actions { get; init; } = [];
+
+    /// <summary>The numbers of the sections that the caller can write now.</summary>
+    [Id(13)]
+    public ImmutableArray<int> WritableSections { get; init; } = [];
+
+    /// <summary>True if <see cref="Actions"/> has the action.</summary>
+    public bool Allows(ResponseAction action) => Actions.Contains(action);
 }
 
 /// <summary>A step that a response requires from an organisation.</summary>

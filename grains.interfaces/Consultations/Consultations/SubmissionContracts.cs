@@ -45,7 +45,12 @@ public sealed partial record ResponseFile(ResponseFormat Format, ImmutableArray<
 /// <param name="Part">The text and its position; null if the current check no longer finds it.</param>
 /// <param name="IsConfirmed">True if a person has confirmed that it may be published.</param>
 [GenerateSerializer, Immutable, Alias("finding-view")]
-public sealed partial record FindingView(int Number, FindingId Id, FindingKind Kind, int? Section, OrganisationId? Centre, FoundPart? Part, bool IsConfirmed);
+public sealed partial record FindingView(int Number, FindingId Id, FindingKind Kind, int? Section, OrganisationId? Centre, FoundPart? Part, bool IsConfirmed)
+{
+    /// <summary>True if it waits for a confirmation that the caller can give now.</summary>
+    [Id(0)]
+    public bool CanBeConfirmed { get; init; }
+}
 
 /// <summary>The position of a finding.</summary>
 /// <param name="IsTitle">True if it is in a section's title, false if it is in a text.</param>

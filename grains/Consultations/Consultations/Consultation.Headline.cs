@@ -57,9 +57,11 @@ internal sealed partial record Consultation
     {
         var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer
             || !HasReference(change.Profile.Reference);
-        var isSigned = IsOpEd || Response.LeadFinishes;
-        return isSigned && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
+        return Response.Rules.HeadlineLapsesAnswers && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
     }
+
+    private static (string Title, string Issuer, string? Reference) HeadlineOf(ConsultationProfile profile) =>
+        (profile.Title, profile.Issuer, profile.Reference);
 
     /// <summary>An op-ed prints no reference, so any will do.</summary>
     private bool HasReference(string? reference) => IsOpEd || (reference ?? "") == (Profile.Reference ?? "");

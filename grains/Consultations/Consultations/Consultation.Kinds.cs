@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 
 namespace NetworkBackend.Consultations;
@@ -20,9 +19,9 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public ConsultationPlan Milestones => Deadline == default ? new(default, default, default) : Planning.Of(ReadyBy, Rule);
 
-    /// <summary>The time limits that decisions enforce. The deadline of an op-ed is only its authors' aim.</summary>
+    /// <summary>The time limits that decisions enforce.</summary>
     [JsonIgnore]
-    public ConsultationPlan Plan => IsOpEd || Response.LeadFinishes ? Planning.Unlimited : Milestones;
+    public ConsultationPlan Plan => Response.Rules.HasStops ? Milestones : Planning.Unlimited;
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
@@ -64,9 +63,6 @@ internal sealed partial record Consultation
         var isOvertaken = deadline > time && (deadline == Deadline || Oslo.DayOf(deadline) == Oslo.DayOf(time));
         return hasNoneOfItsOwn || isOvertaken ? time : deadline;
     }
-
-    private static Refusal? CheckOrder(DateTimeOffset? deadline, DateTimeOffset? heldAt) =>
-        deadline > heldAt ? ConsultationRefusals.DeadlineAfterHearing : null;
 
     private JointResponse ResponseAfter(ConsultationChanged change)
     {

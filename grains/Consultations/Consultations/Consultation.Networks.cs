@@ -27,7 +27,7 @@ internal sealed partial record Consultation
         : new ConsultationNetworkRemoved(network, reasonHash);
 
     public Decision<ConsultationEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
-        ForItself(by) ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
+        ForManager(by) ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
 
     private Consultation After(ConsultationNetworkRemoved removed) => this with
     {

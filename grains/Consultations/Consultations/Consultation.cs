@@ -5,7 +5,6 @@ using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Updates;
@@ -43,20 +42,34 @@ internal sealed partial record Consultation
     [JsonIgnore]
     public DateTimeOffset? NextDue => State == ConsultationState.Unknown ? null : Steps(null).Select(it => (DateTimeOffset?)it.At).Min();
 
-    public Decision<ConsultationEvent> Discover(Caller by, NewConsultation it, ConsultationContext facts, DateTimeOffset now)
+    private ConsultationDetails Details => new(Profile, Deadline, Rule);
+
+    public Decision<ConsultationEvent> Discover(
+        Caller by, NewConsultation request, ConsultationContext context, DateTimeOffset now)
     {
-        var (deadline, notATime) = Oslo.InstantOf(it.Deadline);
-        var (heldAt, notHeldAt) = it.HeldAt is { } moment ? Oslo.InstantOf(moment) : (null, null);
-        var (notesDue, notNotesDue) = it.NotesDue is { } due ? Oslo.InstantOf(due) : (null, null);
-        var profile = it.Profile with { HeldAt = heldAt, NotesDue = notesDue };
-        var rule = profile.Kind == JointTextKind.OpEd && it.Rule.Equals(PlanRule.Usual) ? Planning.ByHand : it.Rule;
-        deadline = DeadlineWith(heldAt, deadline);
-        var readyBy = profile.ReadyBy(deadline.Value);
-        var refusal = ForOwner(by, it.Owner) ?? facts.Check() ?? notATime ?? notHeldAt ?? notNotesDue
-            ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt) ?? CheckTime(by, readyBy, now);
-        return State != ConsultationState.Unknown ? ConsultationRefusals.Exists
-            : refusal is not null ? refusal
-            : new ConsultationDiscovered(it.Owner, profile, deadline!.Value, rule, readyBy <= now);
+        if (State != ConsultationState.Unknown)
+        {
+            return ConsultationRefusals.Exists;
+        }
+
+        if ((ForOwner(by, request.Owner) ?? context.Check()) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (ConsultationDetails.CheckMoments(request.Deadline, request.HeldAt, request.NotesDue) is { } notATime)
+        {
+            return notATime;
+        }
+
+        var details = DetailsOf(request);
+        if ((Check(details) ?? CheckTime(by, details.ReadyBy, now)) is { } invalid)
+        {
+            return invalid;
+        }
+
+        return new ConsultationDiscovered(
+            request.Owner, details.Profile, details.Deadline, details.Rule, LeftToOperator: details.ReadyBy <= now);
     }
 
     /// <param name="by">The caller.</param>
@@ -77,49 +90,75 @@ internal sealed partial record Consultation
     private Decision<ConsultationEvent> ChangeDetails(
         Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates)
     {
-        var (requested, notATime) = change.Deadline is { } moment ? Oslo.InstantOf(moment) : (null, null);
-        var (heldAt, notHeldAt) = change.HeldAt is { } held ? Oslo.InstantOf(held) : (Profile.HeldAt, null);
-        var (notesDue, notNotesDue) = change.NotesDue is { } due ? Oslo.InstantOf(due) : (Profile.NotesDue, null);
-        var sent = Profile with
+        if (ForManager(by, coordinates) is { } notAllowed)
         {
-            Title = change.Title ?? Profile.Title, Issuer = change.Issuer ?? Profile.Issuer, Reference = change.Reference ?? Profile.Reference,
-            Documents = change.Documents ?? Profile.Documents, Questions = change.Questions ?? Profile.Questions,
-            HeldAt = heldAt,
-            NotesDue = notesDue,
-            Network = change.RemovesNetwork ? null : change.Network ?? Profile.Network,
-            Topics = change.Topics ?? Profile.Topics,
-        };
-        var profile = ConsultationProfileFields.All.Apply(sent, change.Texts);
-        var deadline = DeadlineWith(heldAt, requested);
-        var readyBy = profile.ReadyBy(deadline);
-        var isCutShort = !IsOpEd && Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
-        var rule = change.Rule ?? (isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule);
+            return notAllowed;
+        }
 
-        // A committee can move its hearing after the notes are finished.
-        var movesOnlyHearing = IsOral && rule.Equals(Rule)
-            && profile.Equals(Profile with { HeldAt = heldAt, NotesDue = notesDue, Network = profile.Network });
-        var changesOnlyNetwork = profile.Equals(Profile with { Network = profile.Network })
-            && deadline == Deadline && rule.Equals(Rule);
-        return (ForItself(by, coordinates) ?? notATime ?? notHeldAt ?? notNotesDue
-            ?? Check(profile, rule) ?? CheckOrder(deadline, heldAt)
-            ?? (readyBy == ReadyBy ? null : CheckTime(by, readyBy, now))) is { } refusal
-            ? refusal
-            : basedOn is not null && basedOn != Revision ? ConsultationRefusals.Stale(Revision)
-            : profile.Equals(Profile) && deadline == Deadline && rule.Equals(Rule) ? Decision.AlreadySo
-            : Response.State == ResponseState.Submitted && changesOnlyNetwork ? Corrected(profile)
-            : State == ConsultationState.Closed && !IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : Response.State == ResponseState.Submitted && !movesOnlyHearing ? ConsultationRefusals.IsSubmitted
-            : Response.State is ResponseState.Signing or ResponseState.Ready && !Response.IsAsking
-                && (profile.Title, profile.Issuer, profile.Reference) != (Profile.Title, Profile.Issuer, Profile.Reference)
-                ? ConsultationRefusals.BeingSigned
-            : IsOver && readyBy > now
-                ? LapsingVerdicts(new(profile, deadline, rule)).Add(new ConsultationOpened())
-            : IsOver && !by.IsOperator ? ConsultationRefusals.IsClosed
-            : LapsingVerdicts(new(profile, deadline, rule, readyBy <= now && (LeftToOperator || readyBy != ReadyBy)));
+        if (ConsultationDetails.CheckMoments(change.Deadline, change.HeldAt, change.NotesDue) is { } notATime)
+        {
+            return notATime;
+        }
+
+        var wanted = DetailsAfter(change, now);
+        var movesDate = wanted.ReadyBy != ReadyBy;
+        return Check(wanted) switch
+        {
+            { } invalid => invalid,
+            _ when movesDate && CheckTime(by, wanted.ReadyBy, now) is { } inThePast => inThePast,
+            _ when basedOn is not null && basedOn != Revision => ConsultationRefusals.Stale(Revision),
+            _ when wanted == Details => Decision.AlreadySo,
+            _ => ChangeInThisState(by, wanted, now),
+        };
     }
 
+    private Decision<ConsultationEvent> ChangeInThisState(Caller by, ConsultationDetails wanted, DateTimeOffset now)
+    {
+        var isSubmitted = Response.State == ResponseState.Submitted;
+        if (isSubmitted && wanted.EqualsExceptNetwork(Details))
+        {
+            return Corrected(wanted.Profile);
+        }
+
+        if (IsClosedByHandTo(by))
+        {
+            return ConsultationRefusals.IsClosed;
+        }
+
+        // A committee can move its hearing after the notes are finished.
+        var movesOnlyHearing = IsOral && wanted.EqualsExceptDatesAndNetwork(Details);
+        if (isSubmitted && !movesOnlyHearing)
+        {
+            return ConsultationRefusals.IsSubmitted;
+        }
+
+        if (Response.IsLockedForSigning && HeadlineOf(wanted.Profile) != HeadlineOf(Profile))
+        {
+            return ConsultationRefusals.BeingSigned;
+        }
+
+        ConsultationChanged changed = new(wanted.Profile, wanted.Deadline, wanted.Rule);
+        var hasTimeLeft = wanted.ReadyBy > now;
+        if (IsOver && hasTimeLeft)
+        {
+            return LapsingVerdicts(changed).Add(new ConsultationOpened());
+        }
+
+        if (IsOver && !by.IsOperator)
+        {
+            return ConsultationRefusals.IsClosed;
+        }
+
+        var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ReadyBy);
+        return LapsingVerdicts(changed with { LeftToOperator = isImport });
+    }
+
+    /// <summary>True if the caller can change any detail now, be it only the network or the deadline.</summary>
+    public bool TakesChangesFrom(Caller by, bool coordinates) =>
+        ForManager(by, coordinates) is null && (Response.State == ResponseState.Submitted || !IsClosedByHandTo(by));
+
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
-    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, bool coordinates = false) => (ForItself(by, coordinates), State) switch
+    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, bool coordinates = false) => (ForManager(by, coordinates), State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ConsultationState.Open) => Decision.AlreadySo,
@@ -137,7 +176,7 @@ internal sealed partial record Consultation
             .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
             .Unless(SectionTextFields.All.CheckEach(response.Sections, []));
 
-    public Decision<ConsultationEvent> Close(Caller by) => (ForItself(by), State) switch
+    public Decision<ConsultationEvent> Close(Caller by) => (ForManager(by), State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ConsultationState.Closed) => Decision.AlreadySo,
@@ -148,7 +187,7 @@ internal sealed partial record Consultation
     /// <summary>
     /// It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.
     /// </summary>
-    public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) => ForItself(by) switch
+    public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) => ForManager(by) switch
     {
         { } refusal => refusal,
         _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
@@ -168,10 +207,18 @@ internal sealed partial record Consultation
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, NewSubmission it, DateTimeOffset now) =>
-        Response.CannotSubmit(by, it, HasAgreedNotes ? null : NotOpenTo(by, now))
-        ?? (it.Previewed is null || it.Previewed == Response.PreviewDigest ? null
-            : ConsultationRefusals.ChangedMeanwhile);
+    public Refusal? CannotSubmit(Caller by, DateTimeOffset now) => Response.CannotSubmit(by, NotOpenToSubmit(by, now));
+
+    public Refusal? CannotSubmit(Caller by, NewSubmission request, DateTimeOffset now)
+    {
+        if (Response.CannotSubmit(by, request, NotOpenToSubmit(by, now)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var isAsPreviewed = request.Previewed is null || request.Previewed == Response.PreviewDigest;
+        return isAsPreviewed ? null : ConsultationRefusals.ChangedMeanwhile;
+    }
 
     /// <param name="by">The caller.</param>
     /// <param name="it">The requested submission.</param>
@@ -236,7 +283,7 @@ internal sealed partial record Consultation
     {
         ConsultationState.Unknown => ConsultationRefusals.NotFound,
         _ when by.IsOperator => null,
-        _ when Response.LeadFinishes && (State == ConsultationState.Open || IsOver) => null,
+        _ when Response.Rules.OutlastsDeadline && (State == ConsultationState.Open || IsOver) => null,
         ConsultationState.Discovered => ConsultationRefusals.NotOpen,
         ConsultationState.Closed => ConsultationRefusals.IsClosed,
         _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,
@@ -270,7 +317,13 @@ internal sealed partial record Consultation
 
     private ConsultationChanged Corrected(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
 
-    private Refusal? ForItself(Caller by, bool coordinates = false) => Response.IsBegun && by.MayEditFor(Response.Lead) ? null : ForOwner(by, coordinates);
+    private Refusal? NotOpenToSubmit(Caller by, DateTimeOffset now) => HasAgreedNotes ? null : NotOpenTo(by, now);
+
+    private bool IsClosedByHandTo(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
+
+    /// <summary>The lead of the response manages the consultation, beside its owner.</summary>
+    private Refusal? ForManager(Caller by, bool coordinates = false) =>
+        Response.IsBegun && by.MayEditFor(Response.Lead) ? null : ForOwner(by, coordinates);
 
     /// <summary>
     /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a response is begun, every centre that
@@ -284,18 +337,66 @@ internal sealed partial record Consultation
         : by.Organisation == owner ? CommonRefusals.NotAnEditor
         : ConsultationRefusals.NotTheOwner;
 
-    private Refusal? Check(ConsultationProfile profile, PlanRule rule) =>
-        !OneLine.Is(profile.Title) ? ConsultationRefusals.NoTitle
-        : !OneLine.Is(profile.Issuer) ? ConsultationRefusals.NoIssuer
-        : profile.Documents.Any(it => !HttpUrl.Is(it.Url)) ? ConsultationRefusals.DocumentNotAnAddress
-        : profile is { HeldAt: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
-        : profile is { NotesDue: not null, Kind: not JointTextKind.OralHearing } ? ConsultationRefusals.NotOral
-        : profile.Kind == JointTextKind.OpEd && !rule.Equals(Planning.ByHand) ? ConsultationRefusals.NoSchedule
-        : !profile.Topics.All(RecoveryTopic.Keys.Contains) ? ConsultationRefusals.UnknownTopic
-        : RemovedFrom.Has(profile.Network) ? NetworkRefusals.Removed
-        : !Planning.IsInOrder(rule) ? ConsultationRefusals.PlanOutOfOrder
-        : !Planning.CanRemind(rule) ? ConsultationRefusals.RemindersOutOfReach
-        : ConsultationProfileFields.All.Check(profile, Profile);
+    private ConsultationDetails DetailsOf(NewConsultation request)
+    {
+        var profile = request.Profile with
+        {
+            HeldAt = ConsultationDetails.InstantOf(request.HeldAt),
+            NotesDue = ConsultationDetails.InstantOf(request.NotesDue),
+        };
+        var deadline = DeadlineWith(profile.HeldAt, ConsultationDetails.InstantOf(request.Deadline));
+        var isUnplannedOpEd = profile.Kind == JointTextKind.OpEd && request.Rule == PlanRule.Usual;
+        return new(profile, deadline, isUnplannedOpEd ? Planning.ByHand : request.Rule);
+    }
+
+    /// <summary>A date that would end the current step at once gets a plan that fits the days that are left.</summary>
+    private ConsultationDetails DetailsAfter(ConsultationChange change, DateTimeOffset now)
+    {
+        var profile = ProfileAfter(change);
+        var deadline = DeadlineWith(profile.HeldAt, ConsultationDetails.InstantOf(change.Deadline));
+        var readyBy = profile.ReadyBy(deadline);
+        var isCutShort = Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
+        var fitted = isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule;
+        return new(profile, deadline, change.Rule ?? fitted);
+    }
+
+    private ConsultationProfile ProfileAfter(ConsultationChange change)
+    {
+        var profile = Profile with
+        {
+            Title = change.Title ?? Profile.Title,
+            Issuer = change.Issuer ?? Profile.Issuer,
+            Reference = change.Reference ?? Profile.Reference,
+            Documents = change.Documents ?? Profile.Documents,
+            Questions = change.Questions ?? Profile.Questions,
+            HeldAt = ConsultationDetails.InstantOf(change.HeldAt) ?? Profile.HeldAt,
+            NotesDue = ConsultationDetails.InstantOf(change.NotesDue) ?? Profile.NotesDue,
+            Network = change.RemovesNetwork ? null : change.Network ?? Profile.Network,
+            Topics = change.Topics ?? Profile.Topics,
+        };
+        return ConsultationProfileFields.All.Apply(profile, change.Texts);
+    }
+
+    private Refusal? Check(ConsultationDetails details)
+    {
+        var (profile, deadline, rule) = details;
+        return profile switch
+        {
+            _ when !OneLine.Is(profile.Title) => ConsultationRefusals.NoTitle,
+            _ when !OneLine.Is(profile.Issuer) => ConsultationRefusals.NoIssuer,
+            _ when profile.Documents.Any(it => !HttpUrl.Is(it.Url)) => ConsultationRefusals.DocumentNotAnAddress,
+            { HeldAt: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
+            { NotesDue: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
+            { Kind: JointTextKind.OpEd } when rule != Planning.ByHand => ConsultationRefusals.NoSchedule,
+            _ when !profile.Topics.All(RecoveryTopic.Keys.Contains) => ConsultationRefusals.UnknownTopic,
+            _ when RemovedFrom.Has(profile.Network) => NetworkRefusals.Removed,
+            _ when !Planning.IsInOrder(rule) => ConsultationRefusals.PlanOutOfOrder,
+            _ when !Planning.CanRemind(rule) => ConsultationRefusals.RemindersOutOfReach,
+            _ when ConsultationProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
+            _ when deadline > profile.HeldAt => ConsultationRefusals.DeadlineAfterHearing,
+            _ => null,
+        };
+    }
 
     private static Refusal? CheckTime(Caller by, DateTimeOffset deadline, DateTimeOffset now) =>
         deadline <= now && !by.IsOperator ? ConsultationRefusals.DeadlinePast : null;

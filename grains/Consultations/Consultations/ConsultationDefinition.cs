@@ -95,15 +95,22 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ];
     }
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened) =>
-        happened.Change is ConsultationDeclined { Centre: var declined } ? [declined]
-        : happened.Change is ConsultationReconsidered { Centre: var asked } ? [asked]
-        : happened.Change is ConsultationRemovalSeen ? [happened.After.Responsible]
-        : happened.Change is PartyLeft ? happened.Before.Response.Centres
-        : IsOfHearing(happened.Change) && happened.After.IsOpEd ? happened.After.Parties
-        : IsOfHearing(happened.Change) ? [happened.After.Owner]
-        : happened.Change is FindingConfirmed found && happened.After.Response.Findings.First(it => it.Finding.Id == found.Id).Centre is { } centre ? [centre]
-        : happened.After.Response.Centres;
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened)
+    {
+        var after = happened.After;
+        return happened.Change switch
+        {
+            ConsultationDeclined it => [it.Centre],
+            ConsultationReconsidered it => [it.Centre],
+            ConsultationRemovalSeen => [after.Responsible],
+            PartyLeft => happened.Before.Response.Centres,
+            var change when IsOfHearing(change) => after.IsOpEd ? after.Parties : [after.Owner],
+            FindingConfirmed it when AuthorOfStatement(it.Id) is { } centre => [centre],
+            _ => after.Response.Centres,
+        };
+
+        OrganisationId? AuthorOfStatement(FindingId id) => after.Response.Findings.First(it => it.Finding.Id == id).Centre;
+    }
 
     private static bool IsOfHearing(ConsultationEvent change) =>
         change is ConsultationDiscovered or ConsultationChanged or ConsultationOpened or ConsultationClosed or ConsultationTaken

@@ -23,7 +23,7 @@ internal sealed partial class ConsultationGrain
             .Index().Skip(after)
             .Where(one => confirmed is null || it.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
-        return await Views(it, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
+        return await Views(Journal.Durable.State, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
@@ -60,7 +60,7 @@ internal sealed partial class ConsultationGrain
         var outcome = await Record(
             command, it => it.Response.Confirm(command.By, finding, it.NotOpenTo(command.By, Clock.Now())), AppendExtras.None, cancellation);
         return await outcome.Then(async of =>
-            (await Views(of.State.Response, [.. of.State.Response.Findings.Where(it => it.Finding.Id == finding).Select(it => (0, it))], cancellation))[0]);
+            (await Views(of.State, command.By, [.. of.State.Response.Findings.Where(it => it.Finding.Id == finding).Select(it => (0, it))], cancellation))[0]);
     }
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
@@ -165,15 +165,20 @@ internal sealed partial class ConsultationGrain
         Unknown(by) ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
-    private async Task<ImmutableArray<FindingView>> Views(JointResponse of, ImmutableArray<(int Number, PlacedFinding It)> page, CancellationToken cancellation)
+    private async Task<ImmutableArray<FindingView>> Views(
+        Consultation text, Caller by, ImmutableArray<(int Number, PlacedFinding It)> page, CancellationToken cancellation)
     {
+        AllowedActions allowed = new(text, by, Clock.Now());
         var found = ImmutableArray.CreateBuilder<FindingView>();
         foreach (var (place, some) in page.GroupBy(one => (one.It.Section, one.It.Centre)).Select(it => (it.Key, it)))
         {
-            var parts = await Parts(of, place.Section, place.Centre, cancellation);
+            var parts = await Parts(text.Response, place.Section, place.Centre, cancellation);
             found.AddRange(some.Select(one => new FindingView(
                 one.Number, one.It.Finding.Id, one.It.Finding.Kind, place.Section, place.Centre, parts.GetValueOrDefault(one.It.Finding.Id),
-                of.Confirmed.Contains(one.It.Finding.Id))));
+                text.Response.Confirmed.Contains(one.It.Finding.Id))
+            {
+                CanBeConfirmed = allowed.CanConfirm(one.It),
+            }));
         }
 
         return found.ToImmutable();

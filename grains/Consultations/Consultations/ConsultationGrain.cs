@@ -33,7 +33,9 @@ internal sealed partial class ConsultationGrain(
     }
 
     public async Task<Outcome<ConsultationView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } it && !it.State.IsHiddenFrom(by) ? views.View(Id, it, by) : ConsultationRefusals.NotFound;
+        await Current(cancellation) is { } it && !it.State.IsHiddenFrom(by)
+            ? await View(it, by, cancellation)
+            : ConsultationRefusals.NotFound;
 
     public async Task<Outcome<ConsultationView>> Change(Command command, long? basedOn, ConsultationChange change, CancellationToken cancellation)
     {
@@ -283,7 +285,11 @@ internal sealed partial class ConsultationGrain(
 
     private async Task<Outcome<ConsultationView>> Hearing(
         Command command, Func<Consultation, Decision<ConsultationEvent>> decide, CancellationToken cancellation) =>
-        (await Record(command, decide, AppendExtras.None, cancellation)).Select(it => views.View(Id, it, command.By));
+        await (await Record(command, decide, AppendExtras.None, cancellation))
+            .Then(it => View(it, command.By, cancellation));
+
+    private async Task<ConsultationView> View(Versioned<Consultation> of, Caller by, CancellationToken cancellation) =>
+        views.View(Id, of, by, await Coordinates(by, cancellation));
 
     private async Task<Outcome<ResponseView>> Answer(
         Command command, Func<Consultation, Decision<ConsultationEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>

@@ -9,8 +9,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>A text that its lead finishes: the parties are asked at once, and a correction asks them again.</summary>
 internal sealed partial record JointResponse
 {
-    /// <summary>True if no date ends the work.</summary>
+    /// <summary>The stored choice. Decisions ask <see cref="Rules"/> what it means.</summary>
     public bool LeadFinishes { get; init; }
+
+    [JsonIgnore]
+    public JointTextRules Rules => JointTextRules.Of(LeadFinishes, Kind);
 
     /// <summary>How often each party has answered, by its id. The next question to it is then a new task.</summary>
     public ImmutableSortedDictionary<string, int> AnswerCounts { get; init; } =
@@ -21,11 +24,15 @@ internal sealed partial record JointResponse
 
     /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
     [JsonIgnore]
-    public bool IsAsking => LeadFinishes && TakesVerdicts;
+    public bool IsAsking => Rules.CorrectsWhileAsking && TakesVerdicts;
 
     [JsonIgnore]
     public bool TakesVerdicts =>
         State is ResponseState.Signing or ResponseState.Ready && SignOff == SignOffOutcome.None;
+
+    /// <summary>True while the text has to be reopened before it can change.</summary>
+    [JsonIgnore]
+    public bool IsLockedForSigning => State is ResponseState.Signing or ResponseState.Ready && !IsAsking;
 
     [JsonIgnore]
     public bool IsDiscussed => State is ResponseState.Drafting or ResponseState.Frozen || IsAsking;
@@ -40,7 +47,7 @@ internal sealed partial record JointResponse
         ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed)).Then(events =>
         {
             var reviewed = With(events);
-            return reviewed.BeginSigning(by, Planning.Unlimited, notOpen: null, now)
+            return reviewed.BeginSigning(by, Planning.Unlimited, closedRefusal: null, now)
                 .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
         });
 
@@ -81,7 +88,7 @@ internal sealed partial record JointResponse
     /// <summary>A program need not say what it said no to. That no still has to lapse with a correction.</summary>
     private ImmutableArray<SignedSection> ReadFor(CentreVerdict given)
     {
-        if (LeadFinishes && !given.IsSignature)
+        if (Rules.CorrectionLapsesEveryAnswer && !given.IsSignature)
         {
             return [.. Parts.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
         }

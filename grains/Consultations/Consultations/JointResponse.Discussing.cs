@@ -33,20 +33,26 @@ internal sealed partial record JointResponse
     /// <summary>The amendments that were proposed again.</summary>
     public ImmutableArray<int> Renewed { get; init; } = [];
 
-    public Decision<ConsultationEvent> Propose(Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
-        Discusses(by, amendment.Section, plan, notOpen, now) is { } refusal ? refusal
-        : amendment.BasedOn < 1 || amendment.BasedOn > Sections[amendment.Section - 1].Version ? ConsultationRefusals.NoSectionVersion
-        : new AmendmentProposed(amendment with { Id = Amendments + 1 });
+    public Decision<ConsultationEvent> Propose(
+        Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
+        CannotDiscuss(by, plan, closedRefusal, now) switch
+        {
+            { } refusal => refusal,
+            _ when !IsPart(amendment.Section) => ConsultationRefusals.NoSection,
+            _ when amendment.BasedOn < 1 || amendment.BasedOn > Sections[amendment.Section - 1].Version =>
+                ConsultationRefusals.NoSectionVersion,
+            _ => new AmendmentProposed(amendment with { Id = Amendments + 1 }),
+        };
 
     /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
     /// <param name="plan">The planned times.</param>
-    /// <param name="notOpen">Why the consultation accepts no work; null if it does.</param>
+    /// <param name="closedRefusal">Why the consultation accepts no work; null if it does.</param>
     /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Renew(
-        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
@@ -55,7 +61,7 @@ internal sealed partial record JointResponse
             { } refusal => refusal,
             _ when !by.IsOperator && by.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
             _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) => ConsultationRefusals.NothingToRenew,
-            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, notOpen, now),
+            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, closedRefusal, now),
         };
     }
 
@@ -64,12 +70,12 @@ internal sealed partial record JointResponse
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
-    /// <param name="notOpen">Why the consultation accepts no work; null if it does.</param>
+    /// <param name="closedRefusal">Why the consultation accepts no work; null if it does.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
     public Decision<ConsultationEvent> Accept(
-        Caller by, int id, int carriedTo, Section? written, Refusal? notOpen, IEnumerable<FindingId>? confirmed = null)
+        Caller by, int id, int carriedTo, Section? written, Refusal? closedRefusal, IEnumerable<FindingId>? confirmed = null)
     {
-        if (CannotDecide(by, id, notOpen) is { } refusal)
+        if (CannotDecide(by, id, closedRefusal) is { } refusal)
         {
             return refusal;
         }
@@ -90,46 +96,63 @@ internal sealed partial record JointResponse
         };
     }
 
-    public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? notOpen) =>
-        CannotDecide(by, id, notOpen) is { } refusal ? refusal
+    public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? closedRefusal) =>
+        CannotDecide(by, id, closedRefusal) is { } refusal ? refusal
         : string.IsNullOrWhiteSpace(reason) ? ConsultationRefusals.NoReason
         : new AmendmentRejected(id, reasonHash);
 
     public Decision<ConsultationEvent> Comment(
-        Caller by, int section, int? thread, string text, string stored, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
-        Discusses(by, section, plan, notOpen, now) is { } refusal ? refusal
-        : string.IsNullOrWhiteSpace(text) ? ConsultationRefusals.NoComment
-        : thread > Comments ? ConsultationRefusals.NoThread
-        : new Commented(Comments + 1, section, thread, stored);
+        Caller by, int section, int? thread, string text, string stored, ConsultationPlan plan, Refusal? closedRefusal,
+        DateTimeOffset now) => CannotDiscuss(by, plan, closedRefusal, now) switch
+    {
+        { } refusal => refusal,
+        _ when !IsPart(section) => ConsultationRefusals.NoSection,
+        _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
+        _ when thread > Comments => ConsultationRefusals.NoThread,
+        _ => new Commented(Comments + 1, section, thread, stored),
+    };
 
-    public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? notOpen) =>
-        (ForStaff(by) ?? notOpen ?? (IsUnderWay ? null : ConsultationRefusals.NotUnderWay)) is { } refusal ? refusal
-        : comment < 1 || comment > Comments ? ConsultationRefusals.NoThread
-        : new ThreadResolved(comment);
+    public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? closedRefusal) =>
+        (ForStaff(by) ?? closedRefusal) switch
+        {
+            { } refusal => refusal,
+            _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
+            _ when comment < 1 || comment > Comments => ConsultationRefusals.NoThread,
+            _ => new ThreadResolved(comment),
+        };
 
     /// <summary>
     /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also after the comment stop.
     /// </summary>
-    public Refusal? CannotDecide(Caller by, int id, Refusal? notOpen)
+    public Refusal? CannotDecide(Caller by, int id, Refusal? closedRefusal)
     {
-        var open = OpenAmendments.FirstOrDefault(it => it.Id == id);
-        return ForStaff(by) ?? notOpen
-            ?? (open is null ? (id >= 1 && id <= Amendments ? ConsultationRefusals.AmendmentDecided : ConsultationRefusals.NoAmendment)
-                : !IsDiscussed ? ConsultationRefusals.NotDiscussed
-                : IsAsking ? ForLead(by)
-                : by.MayEditFor(Lead) || Sections[open.Section - 1].Contributors.Any(by.MayEditFor) ? null
-                : ConsultationRefusals.NotAContributor);
+        if ((ForStaff(by) ?? closedRefusal) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var wasProposed = id >= 1 && id <= Amendments;
+        return OpenAmendments.FirstOrDefault(it => it.Id == id) switch
+        {
+            null when wasProposed => ConsultationRefusals.AmendmentDecided,
+            null => ConsultationRefusals.NoAmendment,
+            _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
+            _ when IsAsking => ForLead(by),
+            var open => ForContributor(by, Sections[open.Section - 1]),
+        };
     }
 
     /// <summary>
     /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the text can still change.
     /// </summary>
-    private Refusal? Discusses(Caller by, int section, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
-        ForStaff(by) ?? notOpen
-            ?? (!IsDiscussed ? ConsultationRefusals.NotDiscussed
-                : now > plan.CommentStop && !by.IsOperator ? ConsultationRefusals.CommentsOver
-                : !IsPart(section) ? ConsultationRefusals.NoSection
-                : null);
+    public Refusal? CannotDiscuss(Caller by, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
+        (ForStaff(by) ?? closedRefusal) switch
+        {
+            { } refusal => refusal,
+            _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
+            _ when now > plan.CommentStop && !by.IsOperator => ConsultationRefusals.CommentsOver,
+            _ => null,
+        };
 
     private JointResponse With(AmendmentProposed proposed) => this with
     {

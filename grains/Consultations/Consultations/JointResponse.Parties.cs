@@ -31,11 +31,14 @@ internal sealed partial record JointResponse
 
     private Refusal? IfSubmitted => State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : null;
 
+    /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
+    public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfSubmitted;
+
     public Decision<ConsultationEvent> AddParty(
-        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
     {
         var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && now <= plan.SignOffStop;
-        return (ForLead(by) ?? IfSubmitted ?? notOpen) switch
+        return (CannotChangeParties(by) ?? closedRefusal) switch
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,
@@ -44,16 +47,21 @@ internal sealed partial record JointResponse
         };
     }
 
-    /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
-        !Concerns(by) ? ConsultationRefusals.NoResponse
-        : by.Organisation != party ? ConsultationRefusals.NotYourParty
-        : !by.MayLead(party) ? ConsultationRefusals.NotALeader
-        : State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted
-        : party == Lead ? ConsultationRefusals.LeadStays
-        : Advanced([new PartyLeft(party)]);
+        CannotLeave(by, party) is { } refusal ? refusal : Advanced([new PartyLeft(party)]);
 
-    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) => (ForLead(by) ?? IfSubmitted) switch
+    /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
+    public Refusal? CannotLeave(Caller by, OrganisationId party) => State switch
+    {
+        _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+        _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
+        _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
+        ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+        _ when party == Lead => ConsultationRefusals.LeadStays,
+        _ => null,
+    };
+
+    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) => CannotChangeParties(by) switch
     {
         { } refusal => refusal,
         _ when lead == Lead => Decision.AlreadySo,
@@ -76,7 +84,7 @@ internal sealed partial record JointResponse
     };
 
     public Decision<ConsultationEvent> ChooseSpeakers(Caller by, ImmutableArray<OrganisationId> speakers) =>
-        (ForLead(by) ?? IfSubmitted) switch
+        CannotChangeParties(by) switch
         {
             { } refusal => refusal,
             _ when Kind != JointTextKind.OralHearing => ConsultationRefusals.NotOral,
@@ -117,9 +125,7 @@ internal sealed partial record JointResponse
     private bool RestsOnErasedText(CentreVerdict verdict)
     {
         var hasLostReservation = verdict.IsReservation && Redacted.Contains(verdict.TextHash!);
-
-        // Other texts can be from earlier releases, whose histories must lead to the same signatures as then.
-        var hasLostSection = LeadFinishes && Parts.Any(it => Redacted.Contains(it.Stored));
+        var hasLostSection = Rules.ErasureLapsesAnswers && Parts.Any(it => Redacted.Contains(it.Stored));
         return hasLostReservation || hasLostSection;
     }
 

@@ -10,6 +10,6 @@ internal sealed partial record JointResponse
     public Decision<ConsultationEvent> LapseSignature(OrganisationId party, int section)
     {
         var verdict = Verdicts.Single(it => it.Centre == party);
-        return Judge(verdict with { Read = verdict.Read.RemoveAll(it => it.Number == section) });
+        return RecordVerdict(verdict with { Read = verdict.Read.RemoveAll(it => it.Number == section) });
     }
 }

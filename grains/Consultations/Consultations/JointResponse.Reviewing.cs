@@ -19,7 +19,7 @@ internal sealed partial record JointResponse
         var reviewed = this;
         foreach (var id in findings.Intersect(Shown(by).Select(it => it.Finding.Id)))
         {
-            var confirmation = reviewed.Confirm(by, id, notOpen: null);
+            var confirmation = reviewed.Confirm(by, id, closedRefusal: null);
             decision = decision.Then(_ => confirmation);
             reviewed = reviewed.With(confirmation.Events);
         }
@@ -31,7 +31,7 @@ internal sealed partial record JointResponse
     /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
     /// </summary>
     public Decision<ConsultationEvent> Advance(
-        Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+        Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
     {
         var step = StepFrom(this);
         var decision = step.Refusal ?? ConfirmEach(by, review.Confirmed);
@@ -40,6 +40,6 @@ internal sealed partial record JointResponse
             : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze ? state.Freeze(by, notOpen) : state.BeginSigning(by, plan, notOpen, now);
+            review.Step == LockingStep.Freeze ? state.Freeze(by, closedRefusal) : state.BeginSigning(by, plan, closedRefusal, now);
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 
@@ -28,23 +29,34 @@ internal sealed partial record JointResponse
     };
 
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
-    public Decision<ConsultationEvent> Judge(Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now)
+    public Decision<ConsultationEvent> Judge(
+        Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
     {
-        var refusal = !Concerns(by) ? ConsultationRefusals.NoResponse
-            : !Centres.Contains(given.Centre) ? ConsultationRefusals.NotTakingPart
-            : by.Organisation != given.Centre && !by.IsOperator ? ConsultationRefusals.NotYourCentre
-            : !by.MayLead(given.Centre) ? ConsultationRefusals.NotALeader
-            : notOpen
-                ?? (State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted
-                    : State is not (ResponseState.Signing or ResponseState.Ready) ? ConsultationRefusals.NotSigning
-                    : SignOff != SignOffOutcome.None || (now > plan.SignOffStop && !LeftToOperator) ? ConsultationRefusals.SignOffOver
-                    : CheckWords(given, text) ?? CheckRead(given)
-                        ?? (given.Findings.Length > ResponseFindings.Most ? ConsultationRefusals.TooManyFindings : null));
-        return refusal is not null ? refusal : Judge(given with { Read = ReadFor(given) });
+        if (CannotJudge(by, given.Centre, plan, closedRefusal, now) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if ((CheckWords(given, text) ?? CheckRead(given)) is { } invalid)
+        {
+            return invalid;
+        }
+
+        if (given.Findings.Length > ResponseFindings.Most)
+        {
+            return ConsultationRefusals.TooManyFindings;
+        }
+
+        return RecordVerdict(given with { Read = ReadFor(given) });
     }
 
+    /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
+    public Refusal? CannotJudge(
+        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
+        CheckSigner(by, party) ?? closedRefusal ?? CheckSigningIsOpen(plan, now);
+
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
-    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? notOpen, DateTimeOffset now) => (ForLead(by) ?? notOpen, State) switch
+    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? closedRefusal, DateTimeOffset now) => (ForLead(by) ?? closedRefusal, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Ready) => Decision.AlreadySo,
@@ -60,7 +72,7 @@ internal sealed partial record JointResponse
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
     public bool IsCutShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
     {
-        return !LeftToOperator && !LeadFinishes && SignOff == SignOffOutcome.None
+        return !LeftToOperator && Rules.HasStops && SignOff == SignOffOutcome.None
             && Current(before) > now && Current(after) <= now;
 
         DateTimeOffset Current(ConsultationPlan plan) => State switch
@@ -82,7 +94,7 @@ internal sealed partial record JointResponse
             yield break;
         }
 
-        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince && !LeadFinishes)
+        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince && Rules.HasStops)
         {
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
@@ -94,16 +106,43 @@ internal sealed partial record JointResponse
             yield return new(next, () => [new CentresReminded([.. Unanswered], next)]);
         }
 
-        if (IsUnderWay && SignOff == SignOffOutcome.None && !LeadFinishes)
+        if (IsUnderWay && SignOff == SignOffOutcome.None && Rules.HasStops)
         {
             // One microsecond later, because a verdict at the stop itself is still in time.
             yield return new(plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond), () => EndOfSignOff(plan.SignOffStop));
         }
     }
 
-    private Decision<ConsultationEvent> Judge(CentreVerdict given) =>
-        Verdicts.FirstOrDefault(it => it.Centre == given.Centre) is { } before && before.EqualsExceptTime(given) && (!given.IsDated || given.At == before.At)
-            ? Decision.AlreadySo : Advanced([new VerdictGiven(given)]);
+    private Refusal? CheckSigner(Caller by, OrganisationId party) => by switch
+    {
+        _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+        _ when !Centres.Contains(party) => ConsultationRefusals.NotTakingPart,
+        { IsOperator: true } => null,
+        _ when by.Organisation != party => ConsultationRefusals.NotYourCentre,
+        _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
+        _ => null,
+    };
+
+    private Refusal? CheckSigningIsOpen(ConsultationPlan plan, DateTimeOffset now)
+    {
+        var wasEnded = SignOff != SignOffOutcome.None;
+        var timeHasRunOut = now > plan.SignOffStop && !LeftToOperator;
+        return State switch
+        {
+            ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+            not (ResponseState.Signing or ResponseState.Ready) => ConsultationRefusals.NotSigning,
+            _ when wasEnded || timeHasRunOut => ConsultationRefusals.SignOffOver,
+            _ => null,
+        };
+    }
+
+    private Decision<ConsultationEvent> RecordVerdict(CentreVerdict given)
+    {
+        var earlier = Verdicts.FirstOrDefault(it => it.Centre == given.Centre);
+        var isRepeated = earlier is not null && earlier.EqualsExceptTime(given);
+        var correctsDate = given.IsDated && given.At != earlier?.At;
+        return isRepeated && !correctsDate ? Decision.AlreadySo : Advanced([new VerdictGiven(given)]);
+    }
 
     /// <summary>Applies the quorum rule at the end of the sign-off.</summary>
     private ImmutableArray<ConsultationEvent> EndOfSignOff(DateTimeOffset stop)

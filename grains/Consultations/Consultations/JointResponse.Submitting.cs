@@ -36,13 +36,17 @@ internal sealed partial record JointResponse
         .OfType<CentreVerdict>()
         .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
 
-    /// <summary>A lead that finishes the text must not be able to hide a no by choosing a high quorum.</summary>
     [JsonIgnore]
-    public bool NamesSignersOnly => (ForSignersOnly && !LeadFinishes) || Kind == JointTextKind.OpEd;
+    public bool NamesSignersOnly => Rules.PrintsNo switch
+    {
+        PrintedNo.Never => true,
+        PrintedNo.WithQuorum => ForSignersOnly,
+        _ => false,
+    };
 
     /// <summary>True if the letter has the lead's name and address at its head.</summary>
     [JsonIgnore]
-    public bool IsLeadSender => (!NamesSignersOnly && !LeadFinishes) || Signatures.Any(it => it.Centre == Lead);
+    public bool IsLeadSender => (!NamesSignersOnly && !Rules.SenderMustSign) || Signatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
     public bool CanBeFinished => CannotFinish is null;
@@ -60,43 +64,80 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
-    public Decision<ConsultationEvent> Confirm(Caller by, FindingId id, Refusal? notOpen)
+    public Decision<ConsultationEvent> Confirm(Caller by, FindingId id, Refusal? closedRefusal)
     {
-        var found = Shown(by).FirstOrDefault(it => it.Finding.Id == id);
-        return (ForStaff(by) ?? notOpen ?? (found is null ? ConsultationRefusals.NoFinding : ForFinding(by, found))) is { } refusal ? refusal
-            : Confirmed.Contains(id) ? Decision.AlreadySo
-            : !IsUnderWay ? ConsultationRefusals.NotUnderWay
-            : Advanced([new FindingConfirmed(id)]);
+        var finding = Shown(by).FirstOrDefault(it => it.Finding.Id == id);
+        return CannotConfirm(by, finding, closedRefusal) switch
+        {
+            { } refusal => refusal,
+            _ when Confirmed.Contains(id) => Decision.AlreadySo,
+            _ => Advanced([new FindingConfirmed(id)]),
+        };
+    }
+
+    public Refusal? CannotConfirm(Caller by, PlacedFinding? finding, Refusal? closedRefusal)
+    {
+        if ((ForStaff(by) ?? closedRefusal) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (finding is null)
+        {
+            return ConsultationRefusals.NoFinding;
+        }
+
+        var comesTooLate = !IsUnderWay && !Confirmed.Contains(finding.Finding.Id);
+        return CheckReviewer(by, finding) ?? (comesTooLate ? ConsultationRefusals.NotUnderWay : null);
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, NewSubmission it, Refusal? notOpen) =>
-        ForLead(by)
-            ?? (State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : notOpen)
-            ?? CannotFinish
-            ?? Check(new SubmissionChange(it.Channel, it.Receipt, it.Reference, it.PublishedUrl))
-            ?? (it.IsUnsent && Kind == JointTextKind.OpEd ? ConsultationRefusals.NotPrinted : null)
-            ?? (it.Contact is { } contact ? ResponseContactFields.All.Check(contact) : null);
+    public Refusal? CannotSubmit(Caller by, Refusal? closedRefusal) =>
+        ForLead(by) ?? IfSubmitted ?? closedRefusal ?? CannotFinish;
+
+    public Refusal? CannotSubmit(Caller by, NewSubmission request, Refusal? closedRefusal) =>
+        CannotSubmit(by, closedRefusal) ?? Check(request);
 
     /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
     /// <param name="revision">The consultation's current revision.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="stored">The same change, with hashes in place of its texts.</param>
-    public Decision<ConsultationEvent> ChangeSubmission(Caller by, long? basedOn, int revision, SubmissionChange change, SubmissionChange stored) =>
-        Submission is not { Facts: var before } ? ForLead(by) ?? ConsultationRefusals.NotSubmitted
-        : (ForSubmission(by) ?? Check(change)) is { } refusal ? refusal
-        : basedOn is not null && basedOn != revision ? ConsultationRefusals.Stale(revision)
-        : before.With(stored) == before ? Decision.AlreadySo
-        : new SubmissionChanged(before.With(stored));
+    public Decision<ConsultationEvent> ChangeSubmission(
+        Caller by, long? basedOn, int revision, SubmissionChange change, SubmissionChange stored)
+    {
+        if ((CannotChangeSubmission(by) ?? Check(change)) is { } refusal)
+        {
+            return refusal;
+        }
 
-    public Decision<ConsultationEvent> RecordOutcome(Caller by, long? basedOn, int revision, ImmutableArray<StoredPoint> points) =>
-        Submission is null ? ForLead(by) ?? ConsultationRefusals.NotSubmitted
-        : ForSubmission(by) is { } refusal ? refusal
-        : points.Any(it => it.Outcome == OutcomeOfPoint.None) ? ConsultationRefusals.NoOutcome
-        : basedOn is not null && basedOn != revision ? ConsultationRefusals.Stale(revision)
-        : points.SequenceEqual(Submission.Outcome) ? Decision.AlreadySo
-        : new OutcomeRecorded(points);
+        if (basedOn is not null && basedOn != revision)
+        {
+            return ConsultationRefusals.Stale(revision);
+        }
+
+        var changed = Submission!.Facts.With(stored);
+        return changed == Submission.Facts ? Decision.AlreadySo : new SubmissionChanged(changed);
+    }
+
+    public Decision<ConsultationEvent> RecordOutcome(
+        Caller by, long? basedOn, int revision, ImmutableArray<StoredPoint> points) => CannotChangeSubmission(by) switch
+    {
+        { } refusal => refusal,
+        _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
+        _ when basedOn is not null && basedOn != revision => ConsultationRefusals.Stale(revision),
+        _ when points.SequenceEqual(Submission!.Outcome) => Decision.AlreadySo,
+        _ => new OutcomeRecorded(points),
+    };
+
+    /// <summary>A submission is public, so the refusal may reveal that it exists.</summary>
+    public Refusal? CannotChangeSubmission(Caller by) => Submission switch
+    {
+        null => ForLead(by) ?? ConsultationRefusals.NotSubmitted,
+        _ when by.MayEditFor(Lead) => null,
+        _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
+        _ => ConsultationRefusals.NotTheLead,
+    };
 
     /// <summary>The next step that is missing before the response can be submitted; null if none is.</summary>
     private Refusal? CannotFinish => State switch
@@ -128,20 +169,48 @@ internal sealed partial record JointResponse
     /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead may do so too, so that an inactive centre
     /// cannot block the submission. A lead that finishes the text has no such end to wait for.
     /// </summary>
-    private Refusal? ForFinding(Caller by, PlacedFinding it) =>
-        by.Person is null ? ConsultationRefusals.FindingNeedsAPerson
-        : it.Centre is { } centre ? by.Organisation == centre || ((LeadFinishes || SignOff != SignOffOutcome.None) && by.MayEditFor(Lead)) ? null
-            : ConsultationRefusals.FindingOfOthers
-        : by.MayEditFor(Lead) || Sections[it.Section!.Value - 1].Contributors.Any(by.MayEditFor) ? null
-        : ConsultationRefusals.NotAContributor;
+    private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
+    {
+        if (by.Person is null)
+        {
+            return ConsultationRefusals.FindingNeedsAPerson;
+        }
 
-    /// <summary>A submission is public, so the refusal may reveal that it exists.</summary>
-    private Refusal? ForSubmission(Caller by) => by.MayEditFor(Lead) ? null
-        : by.Organisation == Lead ? CommonRefusals.NotAnEditor
-        : ConsultationRefusals.NotTheLead;
+        if (finding.Centre is not { } author)
+        {
+            return ForContributor(by, Sections[finding.Section!.Value - 1]);
+        }
 
-    private static Refusal? Check(SubmissionChange facts) =>
-        new[] { facts.Channel, facts.Receipt, facts.Reference }.Any(it => it is not null && !OneLine.Is(it)) ? ConsultationRefusals.NotOneLine
-        : facts.PublishedUrl is { Length: > 0 } url && !HttpUrl.Is(url) ? ConsultationRefusals.PublishedNotAnAddress
-        : SubmissionChangeFields.All.Check(facts) ?? OutcomePointFields.All.CheckEach(facts.Outcome ?? [], []);
+        var leadMayStepIn = Rules.FinishesWhileAsking || SignOff != SignOffOutcome.None;
+        var isReviewer = by.Organisation == author || (leadMayStepIn && by.MayEditFor(Lead));
+        return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
+    }
+
+    private Refusal? Check(NewSubmission request)
+    {
+        SubmissionChange details = new(request.Channel, request.Receipt, request.Reference, request.PublishedUrl);
+        return Check(details) switch
+        {
+            { } invalid => invalid,
+            _ when request.IsUnsent && Kind == JointTextKind.OpEd => ConsultationRefusals.NotPrinted,
+            _ when request.Contact is { } contact => ResponseContactFields.All.Check(contact),
+            _ => null,
+        };
+    }
+
+    private static Refusal? Check(SubmissionChange details)
+    {
+        string?[] lines = [details.Channel, details.Receipt, details.Reference];
+        if (!lines.OfType<string>().All(OneLine.Is))
+        {
+            return ConsultationRefusals.NotOneLine;
+        }
+
+        if (details.PublishedUrl is { Length: > 0 } url && !HttpUrl.Is(url))
+        {
+            return ConsultationRefusals.PublishedNotAnAddress;
+        }
+
+        return SubmissionChangeFields.All.Check(details) ?? OutcomePointFields.All.CheckEach(details.Outcome ?? [], []);
+    }
 }

@@ -86,7 +86,7 @@ internal sealed partial record JointResponse
 
     [JsonIgnore]
     public bool ForSignersOnly =>
-        SignOff == SignOffOutcome.SignersOnly || (LeadFinishes && QuorumOutcome == SignOffOutcome.SignersOnly);
+        SignOff == SignOffOutcome.SignersOnly || (Rules.FinishesWhileAsking && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>True if the caller may see the response before its submission.</summary>
     public bool Concerns(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
@@ -96,51 +96,85 @@ internal sealed partial record JointResponse
     /// lead it.
     /// </summary>
     public Decision<ConsultationEvent> Begin(
-        Caller by, Consultation hearing, NewResponse it, ConsultationContext facts, ImmutableArray<Section> sections, DateTimeOffset now)
+        Caller by, Consultation consultation, NewResponse request, ConsultationContext context,
+        ImmutableArray<Section> sections, DateTimeOffset now)
     {
-        ImmutableArray<OrganisationId> centres = [it.Lead, .. it.Centres.Where(centre => centre != it.Lead).Distinct()];
-        var planned = by.IsOperator ? hearing.Rule : hearing.FittedRule(now);
-        var rule = it.LeadFinishes ? Planning.WithoutStops(hearing.Rule) : planned;
-        var isLate = now > (hearing with { Rule = rule }).Plan.SignOffStop;
-        var refusal = hearing.ForOwner(by, facts.Coordinates) ?? hearing.NotOpenTo(by, now)
-            ?? (IsBegun ? ConsultationRefusals.ResponseExists
-                : isLate && !by.IsOperator ? ConsultationRefusals.SignOffOver
-                : facts.Check()
-                    ?? (!Languages.Contains(it.Language) ? ConsultationRefusals.UnknownLanguage : null)
-                    ?? Check(it.Quorum, centres)
-                    ?? sections.Select(section => Check(section, centres)).FirstOrDefault(no => no is not null)
-                    ?? (sections.Length > MostSections ? ConsultationRefusals.TooManySections : null));
-        return refusal is not null ? refusal : ImmutableArray.Create<ConsultationEvent>(
-            [
-                .. hearing.ForOwner(by) is not null && by.Organisation is { } owner ? new[] { new ConsultationTaken(owner) } : [],
-                .. rule == hearing.Rule ? [] : new[] { new ConsultationChanged(hearing.Profile, hearing.Deadline, rule) },
-                new ResponseBegun(it.Lead, centres, it.Language, it.Quorum with { MustSign = [.. it.Quorum.MustSign.Distinct()] }, it.HidesVerdicts, now,
-                    isLate) { LeadFinishes = it.LeadFinishes },
-                .. sections.Select((section, i) => new SectionWritten(
-                    section with { Number = i + 1, Version = 1, Contributors = section.Contributors.IsEmpty ? centres : section.Contributors })),
-            ]);
+        if (CannotBegin(by, consultation, context.Coordinates, now) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var rule = FirstPlanRule(by, consultation, request, now);
+        var isLate = now > (consultation with { Rule = rule }).Plan.SignOffStop;
+        if (isLate && !by.IsOperator)
+        {
+            return ConsultationRefusals.SignOffOver;
+        }
+
+        ImmutableArray<OrganisationId> centres = [.. request.Centres.Prepend(request.Lead).Distinct()];
+        if ((context.Check() ?? Check(request, centres) ?? Check(sections, centres)) is { } invalid)
+        {
+            return invalid;
+        }
+
+        var quorum = request.Quorum with { MustSign = [.. request.Quorum.MustSign.Distinct()] };
+        ResponseBegun begun = new(request.Lead, centres, request.Language, quorum, request.HidesVerdicts, now, isLate)
+        {
+            LeadFinishes = request.LeadFinishes,
+        };
+        return ImmutableArray.Create(
+            [.. TakeOverAndReplan(by, consultation, rule), begun, .. FirstVersions(sections, centres)]);
     }
+
+    public Refusal? CannotBegin(Caller by, Consultation consultation, bool coordinates, DateTimeOffset now) =>
+        consultation.ForOwner(by, coordinates)
+        ?? consultation.NotOpenTo(by, now)
+        ?? (IsBegun ? ConsultationRefusals.ResponseExists : null);
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
     public Decision<ConsultationEvent> Write(
-        Caller by, int basedOn, Section written, Refusal? notOpen, OrganisationId? replaced = null,
+        Caller by, int basedOn, Section written, Refusal? closedRefusal, OrganisationId? replaced = null,
         IEnumerable<FindingId>? confirmed = null)
     {
-        var now = Sections.FirstOrDefault(it => it.Number == written.Number);
-        var contributors = !written.Contributors.IsEmpty ? written.Contributors : now?.Contributors ?? Centres;
-        var next = written with { Contributors = contributors, Version = (now?.Version ?? 0) + 1, Source = written.Source ?? now?.Source };
-        return (ForStaff(by) ?? notOpen ?? MayWrite(by, now, contributors) ?? Check(next, Centres)) is { } refusal ? refusal
-            : now is null && basedOn > 0 ? ConsultationRefusals.NoSection
-            : now is null && written.Number != Sections.Length + 1 ? ConsultationRefusals.NotTheNextSection(Sections.Length + 1)
-            : now is null && Sections.Length == MostSections ? ConsultationRefusals.TooManySections
-            : now is not null && basedOn == 0 ? CommonRefusals.Exists(now.Version)
-            : now is not null && basedOn != now.Version ? CommonRefusals.Stale(now.Version)
-            : now is not null && next.Equals(now with { Version = next.Version }) && !Redacted.Contains(now.Stored) && IsPart(now.Number)
-                ? Decision.AlreadySo
-            : Corrected(by, Written(by, next, replaced), next, confirmed ?? []);
+        var current = Sections.FirstOrDefault(it => it.Number == written.Number);
+        if (CannotWrite(by, current, closedRefusal) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var next = NextVersion(current, written);
+        var changesContributors = current is not null && !next.Contributors.SequenceEqual(current.Contributors);
+        if (changesContributors && !by.MayEditFor(Lead))
+        {
+            return ConsultationRefusals.ContributorsAreTheLeads;
+        }
+
+        var conflict = current is null ? CheckNewSection(next.Number, basedOn) : CheckVersion(current, basedOn);
+        if ((Check(next, Centres) ?? conflict) is { } invalid)
+        {
+            return invalid;
+        }
+
+        if (current is not null && IsUnchanged(current, next))
+        {
+            return Decision.AlreadySo;
+        }
+
+        return Corrected(by, Written(by, next, replaced), next, confirmed ?? []);
     }
 
-    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? notOpen) => (ForLead(by) ?? notOpen, State) switch
+    /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
+    public Refusal? CannotWrite(Caller by, Section? section, Refusal? closedRefusal) =>
+        (ForStaff(by) ?? closedRefusal) switch
+        {
+            { } refusal => refusal,
+            _ when IsAsking && by.MayEditFor(Lead) => null,
+            _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
+            _ when section is null => ForLead(by),
+            _ => ForContributor(by, section),
+        };
+
+    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? closedRefusal) => (ForLead(by) ?? closedRefusal, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Frozen) => Decision.AlreadySo,
@@ -149,13 +183,13 @@ internal sealed partial record JointResponse
         _ => new ResponseFrozen(false),
     };
 
-    public Decision<ConsultationEvent> BeginSigning(Caller by, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
-        (ForLead(by) ?? notOpen, State) switch
+    public Decision<ConsultationEvent> BeginSigning(Caller by, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
+        (ForLead(by) ?? closedRefusal, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-        _ when LeadFinishes && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
-        (_, ResponseState.Drafting) when LeadFinishes => ConsultationRefusals.NothingWritten,
+        _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
+        (_, ResponseState.Drafting) when Rules.CorrectsWhileAsking => ConsultationRefusals.NothingWritten,
         (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
         _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
         _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
@@ -163,8 +197,9 @@ internal sealed partial record JointResponse
         _ => Advanced([new SigningBegun(now)]),
     };
 
-    public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, ConsultationPlan plan, Refusal? notOpen, DateTimeOffset now) =>
-        (ForLead(by) ?? notOpen, State) switch
+    public Decision<ConsultationEvent> Reopen(
+        Caller by, string reason, string reasonHash, ConsultationPlan plan, Refusal? closedRefusal,
+        DateTimeOffset now) => (ForLead(by) ?? closedRefusal, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Drafting) => Decision.AlreadySo,
@@ -248,25 +283,93 @@ internal sealed partial record JointResponse
 
     private Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
-    private Refusal? MayWrite(Caller by, Section? now, ImmutableArray<OrganisationId> contributors) =>
-        IsAsking && by.MayEditFor(Lead) ? null
-        : State != ResponseState.Drafting ? ConsultationRefusals.NotDrafting
-        : by.MayEditFor(Lead) ? null
-        : now is null ? ConsultationRefusals.NotTheLead
-        : !now.Contributors.Any(by.MayEditFor) ? ConsultationRefusals.NotAContributor
-        : !contributors.SequenceEqual(now.Contributors) ? ConsultationRefusals.ContributorsAreTheLeads
-        : null;
+    private Refusal? ForContributor(Caller by, Section section) =>
+        by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
 
-    private static Refusal? Check(Section section, ImmutableArray<OrganisationId> centres) =>
-        !OneLine.Is(section.Title) ? ConsultationRefusals.NoSectionTitle
-        : section.Bytes > MostBytes ? ConsultationRefusals.SectionTooLong
-        : section.Findings.Length > ResponseFindings.Most ? ConsultationRefusals.TooManyFindings
-        : section.Contributors.Any(it => !centres.Contains(it)) ? ConsultationRefusals.ContributorNotThere
-        : null;
+    private PlanRule FirstPlanRule(Caller by, Consultation consultation, NewResponse request, DateTimeOffset now)
+    {
+        if (!JointTextRules.Of(request.LeadFinishes, Kind).HasStops)
+        {
+            return Planning.WithoutStops(consultation.Rule);
+        }
 
-    private static Refusal? Check(Quorum quorum, ImmutableArray<OrganisationId> centres) =>
-        quorum.AtLeast < 1 || quorum.AtLeast > centres.Length ? ConsultationRefusals.QuorumOutOfReach
-        : quorum.MustSign.Any(it => !centres.Contains(it)) ? ConsultationRefusals.MustSignNotThere
-        : quorum.IfMissed == IfMissed.None ? ConsultationRefusals.NoIfMissed
-        : null;
+        // An operator imports past work with the plan that it had.
+        return by.IsOperator ? consultation.Rule : consultation.FittedRule(now);
+    }
+
+    private static IEnumerable<ConsultationEvent> TakeOverAndReplan(Caller by, Consultation consultation, PlanRule rule)
+    {
+        var isOwner = consultation.ForOwner(by) is null;
+        if (!isOwner && by.Organisation is { } coordinator)
+        {
+            yield return new ConsultationTaken(coordinator);
+        }
+
+        if (rule != consultation.Rule)
+        {
+            yield return new ConsultationChanged(consultation.Profile, consultation.Deadline, rule);
+        }
+    }
+
+    private static IEnumerable<ConsultationEvent> FirstVersions(
+        ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres) =>
+        sections.Select((section, index) => new SectionWritten(section with
+        {
+            Number = index + 1,
+            Version = 1,
+            Contributors = section.Contributors.IsEmpty ? centres : section.Contributors,
+        }));
+
+    private Section NextVersion(Section? current, Section written) => written with
+    {
+        Contributors = written.Contributors.IsEmpty ? current?.Contributors ?? Centres : written.Contributors,
+        Version = (current?.Version ?? 0) + 1,
+        Source = written.Source ?? current?.Source,
+    };
+
+    /// <summary>The same words are a change if they bring back an erased or deleted section.</summary>
+    private bool IsUnchanged(Section current, Section next)
+    {
+        var isInText = IsPart(current.Number) && !Redacted.Contains(current.Stored);
+        return isInText && next.Equals(current with { Version = next.Version });
+    }
+
+    private Refusal? CheckNewSection(int number, int basedOn) => basedOn switch
+    {
+        > 0 => ConsultationRefusals.NoSection,
+        _ when number != Sections.Length + 1 => ConsultationRefusals.NotTheNextSection(Sections.Length + 1),
+        _ when Sections.Length == MostSections => ConsultationRefusals.TooManySections,
+        _ => null,
+    };
+
+    private static Refusal? CheckVersion(Section current, int basedOn) => basedOn switch
+    {
+        0 => CommonRefusals.Exists(current.Version),
+        _ when basedOn != current.Version => CommonRefusals.Stale(current.Version),
+        _ => null,
+    };
+
+    private static Refusal? Check(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
+    {
+        var invalid = sections.Select(it => Check(it, centres)).OfType<Refusal>().FirstOrDefault();
+        return invalid ?? (sections.Length > MostSections ? ConsultationRefusals.TooManySections : null);
+    }
+
+    private static Refusal? Check(Section section, ImmutableArray<OrganisationId> centres) => section switch
+    {
+        _ when !OneLine.Is(section.Title) => ConsultationRefusals.NoSectionTitle,
+        { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
+        { Findings.Length: > ResponseFindings.Most } => ConsultationRefusals.TooManyFindings,
+        _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
+        _ => null,
+    };
+
+    private static Refusal? Check(NewResponse request, ImmutableArray<OrganisationId> centres) => request.Quorum switch
+    {
+        _ when !Languages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
+        { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,
+        { MustSign: var required } when !required.All(centres.Contains) => ConsultationRefusals.MustSignNotThere,
+        { IfMissed: IfMissed.None } => ConsultationRefusals.NoIfMissed,
+        _ => null,
+    };
 }

@@ -37,7 +37,7 @@ internal static class ResponseTasks
         Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps)
     {
         var response = text.Response;
-        if (!response.LeadFinishes || text.Profile.IsCancelled)
+        if (!response.Rules.OutlastsDeadline || text.Profile.IsCancelled)
         {
             return [];
         }
@@ -70,7 +70,7 @@ internal static class ResponseTasks
         return response switch
         {
             { IsAsking: true } => new(WaitingTypes.Finishing, text.ReadyBy) { Change = response.Reminders },
-            { LeadFinishes: true } when isDraft => new(WaitingTypes.Signing, text.ReadyBy),
+            { Rules.CorrectsWhileAsking: true } when isDraft => new(WaitingTypes.Signing, text.ReadyBy),
             _ => null,
         };
     }
@@ -80,7 +80,7 @@ internal static class ResponseTasks
         ResponseStep step, Consultation text, OrganisationId party, DateTimeOffset now)
     {
         var response = text.Response;
-        if (step.Type == WaitingTypes.Signature && response.LeadFinishes)
+        if (step.Type == WaitingTypes.Signature && response.Rules.CorrectsWhileAsking)
         {
             step = step with { Change = response.Reminders + response.AnswerCounts.GetValueOrDefault(party.Value) };
         }

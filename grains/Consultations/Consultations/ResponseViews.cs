@@ -9,7 +9,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>The views of a consultation and its response, depending on the caller's permissions.</summary>
 internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : IScoped
 {
-    public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by)
+    public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by, bool coordinates)
     {
         var it = of.State;
         return new(
@@ -26,6 +26,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Forecast: it.Response.Concerns(by) ? Forecast(it) : null)
         {
             Declined = by.IsOperator || by.Organisation is not null ? it.Declined : [],
+            Actions = new AllowedActions(it, by, clock.GetUtcNow()).OnConsultation(coordinates),
         };
     }
 
@@ -33,6 +34,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     {
         var it = of.State.Response;
         var isOpen = of.State.NotOpenTo(by, clock.GetUtcNow()) is null;
+        AllowedActions allowed = new(of.State, by, clock.GetUtcNow());
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
         foreach (var centre in it.Centres)
         {
@@ -74,6 +76,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IfFinished = it.CanBeFinished && it.ShowsVerdicts ? Preview(it) : null,
             TakesComments = isOpen && it.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
             TakesVerdicts = isOpen && it.TakesVerdicts,
+            Actions = allowed.OnResponse(),
+            WritableSections = [.. allowed.WritableSections()],
         };
     }
 

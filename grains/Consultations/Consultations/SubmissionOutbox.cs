@@ -84,7 +84,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
             Owner = centres.IsEmpty || centres.Contains(lead) ? lead : centres[0],
 
             // These texts name only their signers. A lead that is none of them decides whether to publish the draft.
-            State = (text.IsOpEd || text.Response.LeadFinishes) && centres.IsEmpty
+            State = text.Response.Rules.SenderMustSign && centres.IsEmpty
                 ? UpdateState.Draft : UpdateState.Published,
             FirstPublished = text.Response.Submission!.At,
             Parties = [.. centres, .. signers.Intersect(members)],

@@ -37,7 +37,7 @@ public class PressingButtons(RunningGateway gateway)
 
         foreach (var button in new[] { null, "ukjent", "lagre" })
         {
-            await kari.Press("Be om svar", ("knapp", button), ("grunn", "Fordi"));
+            await kari.Press("Ikke svar likevel", ("knapp", button), ("grunn", "Fordi"));
             Assert.Equal(422, kari.Status);
             await kari.Open(response);
         }

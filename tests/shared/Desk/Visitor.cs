@@ -78,7 +78,7 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     public Task PressEnter(params (string Name, object? Value)[] typed) =>
         Press(Page.QuerySelector<IHtmlInputElement>($"[name='{typed[0].Name}']")!.Form!.QuerySelector<IHtmlButtonElement>("button")!, typed);
 
-    private async Task Press(IHtmlButtonElement pressed, (string Name, object? Value)[] typed)
+    public async Task Press(IHtmlButtonElement pressed, (string Name, object? Value)[] typed)
     {
         var form = pressed.Form!;
         List<(string Name, object? Value)> fields = [

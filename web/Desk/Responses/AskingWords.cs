@@ -19,6 +19,11 @@ internal static class AskingWords
             "Språk, og hvor mange som må signere",
             "Språk, og kor mange som må signere",
             "Language, and how many must sign"];
+        public string WriteBeforeAsking => words[
+            "Når teksten er skrevet, kan dere be om svar her.",
+            "Når teksten er skriven, kan de be om svar her.",
+            "Once the text is written, you can ask for answers here."];
+
         public string AskingMeans => words[
             "Alle blir spurt om de står bak teksten, også dere selv. Dere kan rette den til dere gjør den ferdig.",
             "Alle blir spurde om dei står bak teksten, også de sjølve. De kan rette han til de gjer han ferdig.",

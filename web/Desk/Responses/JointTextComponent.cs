@@ -12,7 +12,7 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 
     protected bool IsLead => At.By.MayEditFor(Response.Lead);
 
-    protected bool MayDiscuss => At.MayEdit && Response.TakesComments;
+    protected bool MayDiscuss => Response.Allows(ResponseAction.Discuss);
 
     protected bool IsOpEd => Response.Kind == JointTextKind.OpEd;
 

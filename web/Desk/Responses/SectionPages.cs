@@ -36,18 +36,12 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
     public bool IsLead(DeskContext at) => at.MayEdit && (Response.Lead == at.Organisation || at.By.IsOperator);
 
     /// <summary>True if the caller may write the section now.</summary>
-    public bool MayWrite(DeskContext at) => MayWrite(at, Response, Section?.Section);
-
-    internal static bool MayWrite(DeskContext at, ResponseView response, SectionSummary? section) => response switch
-    {
-        { IsAsking: true } => at.By.MayEditFor(response.Lead),
-        { State: not ResponseState.Drafting } => false,
-        _ => (section?.Contributors ?? response.Centres).Add(response.Lead).Any(at.By.MayEditFor),
-    };
+    public bool MayWrite =>
+        Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(Number);
 
     /// <summary>True if the caller may choose who writes the section.</summary>
     public bool ChoosesWriters(DeskContext at) =>
-        MayWrite(at) && IsLead(at) && Response is { Centres.Length: > 1, LeadFinishes: false };
+        MayWrite && IsLead(at) && Response is { Centres.Length: > 1, LeadFinishes: false };
 
     internal SectionModel WithForm(DeskContext at)
     {
@@ -57,7 +51,7 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
         {
             Version = Section?.Section.Version ?? 0, VersionName = "fra-versjon", History = new(SectionVersions.Name, Hearing.Id.Value, $"{Number}"),
         };
-        form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite(at) ? it : null)
+        form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
             .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it => it with { Type = InputType.Editor, Language = Response.Language })
             .Folded(at.Words.WhoWrites)
             .Add(ChoosesWriters(at) ? writers : null, (it, typed) =>

@@ -15,18 +15,28 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
     /// <summary>Finds a section. For the lead and for those who write it.</summary>
     public async Task<VersionedText?> Find(DeskRequest it, CancellationToken cancellation)
     {
-        if (it.Id<ConsultationId>() is not { } id || !int.TryParse(it.Values["del"], out var number)
-            || (await grains.Consultation(id).Response(it.By, cancellation)).Value is not { } response
-            || response.Sections.Concat(response.Deleted).FirstOrDefault(one => one.Number == number) is not { } section
-            || !(it.By.IsOperator || response.Lead == it.Organisation || section.Contributors.Contains(it.Organisation)))
+        if (it.Id<ConsultationId>() is not { } id || !int.TryParse(it.Values["del"], out var number))
         {
             return null;
         }
 
         var consultation = grains.Consultation(id);
+        var response = (await consultation.Response(it.By, cancellation)).Value;
+        if (response?.Sections.Concat(response.Deleted).FirstOrDefault(one => one.Number == number) is not { } section)
+        {
+            return null;
+        }
+
+        var isWriter = response.Lead == it.Organisation || section.Contributors.Contains(it.Organisation);
+        if (!isWriter && !it.By.IsOperator)
+        {
+            return null;
+        }
+
         return new(section.Title, $"{it.At.Home}/svar/{id}/del/{number}", section.Version)
         {
-            IsOpen = response.State == ResponseState.Drafting,
+            // While the parties answer, a correction goes through the form that says who must answer again.
+            IsOpen = response.WritableSections.Contains(number) && !response.IsAsking,
             Before = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, section.Version);

@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>
+/// What a caller can do with a joint text now. It asks the decisions, or their checks of caller and state, so that
+/// no page needs a copy of a rule. A request can still be refused for its content.
+/// </summary>
+internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffset now)
+{
+    private const string AnyReason = "reason";
+
+    private JointResponse Response => text.Response;
+
+    private Refusal? ClosedRefusal => text.NotOpenTo(by, now);
+
+    /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
+    public ImmutableArray<ConsultationAction> OnConsultation(bool coordinates) =>
+        [.. Enum.GetValues<ConsultationAction>().Where(it => Allows(it, coordinates))];
+
+    public ImmutableArray<ResponseAction> OnResponse() => [.. Enum.GetValues<ResponseAction>().Where(Allows)];
+
+    public IEnumerable<int> WritableSections() =>
+        Response.Sections.Where(it => Response.CannotWrite(by, it, ClosedRefusal) is null).Select(it => it.Number);
+
+    public bool CanConfirm(PlacedFinding finding) =>
+        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, ClosedRefusal) is null;
+
+    private bool Allows(ConsultationAction action, bool coordinates) => action switch
+    {
+        ConsultationAction.ChangeDetails => text.TakesChangesFrom(by, coordinates),
+        ConsultationAction.ChangePlan => CanChangePlan(),
+        ConsultationAction.BeginResponse => CanBegin(coordinates),
+        ConsultationAction.Close => HasEffect(text.Close(by)),
+
+        // An operator has no organisation, and can act for any.
+        ConsultationAction.Decline => HasEffect(text.Decline(by, by.Organisation ?? default)),
+        ConsultationAction.Reconsider => text.Declined.Any(it => HasEffect(text.Reconsider(by, it))),
+        _ => false,
+    };
+
+    private bool Allows(ResponseAction action) => action switch
+    {
+        ResponseAction.WriteSection => WritableSections().Any(),
+        ResponseAction.AddSection => Response.CannotWrite(by, section: null, ClosedRefusal) is null,
+        ResponseAction.ArrangeSections => Response.CannotArrange(by, ClosedRefusal) is null,
+        ResponseAction.Discuss => CanDiscuss(text.Plan),
+        ResponseAction.DecideAmendment =>
+            Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecide),
+        ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
+        ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
+        ResponseAction.Freeze => HasEffect(Response.Freeze(by, ClosedRefusal)),
+        ResponseAction.BeginSigning => HasEffect(Response.BeginSigning(by, text.Plan, ClosedRefusal, now)),
+        ResponseAction.GiveVerdict =>
+            Response.CannotJudge(by, by.Organisation ?? Response.Lead, text.Plan, ClosedRefusal, now) is null,
+
+        // These two would reveal whether hidden verdicts reach the quorum.
+        ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, ClosedRefusal, now)),
+        ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
+
+        ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
+        ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
+        ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,
+        ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, ClosedRefusal, now).Refusal is null,
+        ResponseAction.HandOver => Response.Centres.Length > 1 && Response.CannotChangeParties(by) is null,
+        ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
+        ResponseAction.Leave => by.Organisation is { } party && Response.CannotLeave(by, party) is null,
+        ResponseAction.Redact => Response.CannotRedact(by) is null,
+        _ => false,
+    };
+
+    private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, ClosedRefusal, now) is null;
+
+    private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(by, amendment.Id, ClosedRefusal) is null;
+
+    private bool CanBegin(bool coordinates)
+    {
+        var opening = text.Open(by, now, coordinates);
+        return (opening.Refusal ?? Response.CannotBegin(by, text.With(opening.Events), coordinates, now)) is null;
+    }
+
+    private bool CanChangePlan()
+    {
+        var followsPlan = Response.Rules.HasStops && (Response.IsUnderWay || Response.IsStoppedByClock);
+        if (!followsPlan || !Response.Concerns(by))
+        {
+            return false;
+        }
+
+        var anotherRule = text.Rule == PlanRule.Usual ? Planning.ByHand : PlanRule.Usual;
+        return HasEffect(text.Change(by, basedOn: null, ConsultationChange.None with { Rule = anotherRule }, now));
+    }
+
+    private static bool HasEffect(Decision<ConsultationEvent> decision) => !decision.Events.IsEmpty;
+}

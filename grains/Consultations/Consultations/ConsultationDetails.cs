@@ -1,0 +1,26 @@
+using NetworkBackend.Calendars;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>All that is entered about a consultation: its description, its deadline and the rule for its plan.</summary>
+internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule)
+{
+    public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
+
+    /// <summary>Refuses the first local time that names no instant, or two.</summary>
+    public static Refusal? CheckMoments(params Moment?[] moments) =>
+        moments.OfType<Moment>().Select(it => Oslo.InstantOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
+
+    public static DateTimeOffset? InstantOf(Moment? moment) => moment is { } given ? Oslo.InstantOf(given).Instant : null;
+
+    public bool EqualsExceptNetwork(ConsultationDetails other) =>
+        other == this with { Profile = Profile with { Network = other.Profile.Network } };
+
+    public bool EqualsExceptDatesAndNetwork(ConsultationDetails other)
+    {
+        var moved = Profile with { HeldAt = other.Profile.HeldAt, NotesDue = other.Profile.NotesDue };
+        return other.EqualsExceptNetwork(new(moved, other.Deadline, Rule));
+    }
+}
