@@ -204,7 +204,7 @@ public sealed partial record ReadSection(int Number, string Hash);
 public sealed partial record VerdictView(
     OrganisationId Centre, Verdict Verdict, bool HasAnswered, DateTimeOffset? At, ImmutableArray<int> Except, string? Text, ImmutableArray<int> LapsedSections)
 {
-    /// <summary>True if the op-ed has got another headline or newspaper since. All sections have then lapsed.</summary>
+    /// <summary>True if the text has got another title, issuer or reference since. All sections have then lapsed.</summary>
     [Id(0)]
     public bool IsForEarlierHeadline { get; init; }
 }

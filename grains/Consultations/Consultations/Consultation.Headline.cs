@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>The title of an op-ed is its authors' own words, so they sign it and can erase it.</summary>
+/// <summary>Parties sign the title, issuer and reference with the text. The authors of an op-ed can erase its title.</summary>
 internal sealed partial record Consultation
 {
     public bool IsTitleErased { get; init; }
@@ -16,7 +16,7 @@ internal sealed partial record Consultation
     {
         var isCurrent = (verdict.Title ?? Profile.Title) == Profile.Title
             && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer
-            && (verdict.Reference is null || HasReference(verdict.Reference));
+            && (verdict.Reference is null || KeepsReference(verdict.Reference, Profile.Reference));
         return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
     }
 
@@ -56,13 +56,13 @@ internal sealed partial record Consultation
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
         var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer
-            || !HasReference(change.Profile.Reference);
-        return Response.Rules.HeadlineLapsesAnswers && isNew ? [change, .. Response.LapseOnHeadline()] : [change];
+            || !KeepsReference(Profile.Reference, change.Profile.Reference);
+        return isNew ? [change, .. Response.LapseOnHeadline()] : [change];
     }
 
     private static (string Title, string Issuer, string? Reference) HeadlineOf(ConsultationProfile profile) =>
         (profile.Title, profile.Issuer, profile.Reference);
 
-    /// <summary>An op-ed prints no reference, so any will do.</summary>
-    private bool HasReference(string? reference) => IsOpEd || (reference ?? "") == (Profile.Reference ?? "");
+    /// <summary>A forgotten reference can be filled in. An op-ed prints none, so any will do.</summary>
+    private bool KeepsReference(string? read, string? printed) => IsOpEd || string.IsNullOrWhiteSpace(read) || read == printed;
 }

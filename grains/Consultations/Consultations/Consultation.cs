@@ -144,9 +144,9 @@ internal sealed partial record Consultation
             return LapsingVerdicts(changed).Add(new ConsultationOpened());
         }
 
-        if (IsOver && !by.IsOperator)
+        if (IsOver && CannotCorrectAfterDeadline(by, now) is { } tooLate)
         {
-            return ConsultationRefusals.IsClosed;
+            return tooLate;
         }
 
         var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ReadyBy);
@@ -318,6 +318,14 @@ internal sealed partial record Consultation
     private ConsultationChanged Corrected(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
 
     private Refusal? NotOpenToSubmit(Caller by, DateTimeOffset now) => HasAgreedNotes ? null : NotOpenTo(by, now);
+
+    /// <summary>The lead corrects the details for as long as it works on the text.</summary>
+    private Refusal? CannotCorrectAfterDeadline(Caller by, DateTimeOffset now) => by switch
+    {
+        { IsOperator: true } => null,
+        _ when Response.IsUnderWay && by.MayEditFor(Response.Lead) => NotOpenTo(by, now),
+        _ => ConsultationRefusals.IsClosed,
+    };
 
     private bool IsClosedByHandTo(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
 

@@ -13,7 +13,6 @@ internal sealed record JointTextRules
         FinishesWhileAsking = false,
         CorrectsWhileAsking = false,
         CorrectionLapsesEveryAnswer = false,
-        HeadlineLapsesAnswers = false,
         ErasureLapsesAnswers = false,
         PrintsNo = PrintedNo.WithQuorum,
         PrintsAbstentionAsNo = false,
@@ -28,7 +27,6 @@ internal sealed record JointTextRules
         FinishesWhileAsking = true,
         CorrectsWhileAsking = true,
         CorrectionLapsesEveryAnswer = true,
-        HeadlineLapsesAnswers = true,
         ErasureLapsesAnswers = true,
         PrintsNo = PrintedNo.Always,
         PrintsAbstentionAsNo = true,
@@ -50,9 +48,6 @@ internal sealed record JointTextRules
 
     /// <summary>True if a no lapses with a correction too. A signature always does.</summary>
     public required bool CorrectionLapsesEveryAnswer { get; init; }
-
-    /// <summary>True if answers lapse with a new title, issuer or reference.</summary>
-    public required bool HeadlineLapsesAnswers { get; init; }
 
     /// <summary>True if answers lapse when abandoned work resumes with an erased section.</summary>
     public required bool ErasureLapsesAnswers { get; init; }
@@ -80,7 +75,6 @@ internal sealed record JointTextRules
         return rules with
         {
             HasStops = false,
-            HeadlineLapsesAnswers = true,
             PrintsNo = PrintedNo.Never,
             SenderMustSign = true,
         };

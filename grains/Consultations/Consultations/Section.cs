@@ -56,7 +56,7 @@ internal sealed record CentreVerdict(
     /// <summary>The passages of the statement that a person must review before publication.</summary>
     public ImmutableArray<KnownFinding> Findings { get; init; } = [];
 
-    /// <summary>True if the op-ed has got another headline or newspaper since.</summary>
+    /// <summary>True if the text has got another title, issuer or reference since.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsForEarlierHeadline { get; init; }
 

@@ -189,9 +189,11 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_yes_from_before_a_new_reference_is_refused()
+    public async Task a_yes_from_before_a_replaced_reference_is_refused()
     {
         await Ask();
+        await lead.Follow("Rett høringen");
+        await lead.Press("Lagre", ("saksnummer", $"26/{leadId}"));
         await Reload();
         await lead.Follow("Rett høringen");
         await lead.Press("Lagre", ("saksnummer", $"27/{leadId}"));

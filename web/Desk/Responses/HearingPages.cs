@@ -129,7 +129,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         }
 
         var text = (await grains.Consultation(hearing.Id).Response(request.By, cancellation)).Value;
-        return model with { IsAnswered = text is { LeadFinishes: true } && text.Verdicts.Any(it => it.HasAnswered) };
+        return model with { IsAnswered = text is not null && text.Verdicts.Any(it => it.HasAnswered) };
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>

@@ -1,0 +1,69 @@
+using NetworkBackend.Consultations;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class CorrectingTheHeadline
+{
+    private static readonly ConsultationChange renumbering = ConsultationChange.None with { Reference = "26/2" };
+    private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
+
+    [Theory]
+    [InlineData(null, "26/2", true), InlineData("", "26/2", true), InlineData(null, "", true)]
+    [InlineData("26/1", "26/2", false), InlineData("26/1", "", false)]
+    public void only_an_empty_reference_changes_without_new_signatures(string? read, string printed, bool staysSigned)
+    {
+        GivenVerdict fromOldPage = new(Verdict.Sign, Except: [], Text: null, Hashes: []) { Reference = read ?? "" };
+        Assert.All([false, true], leadFinishes =>
+        {
+            var text = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
+
+            var changed = text.After(text.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon));
+
+            Assert.Equal(staysSigned, changed.Response.Signatures.Any());
+            Assert.Equal(staysSigned, changed.CheckHeadline(fromOldPage) is null);
+        });
+    }
+
+    [Fact]
+    public void a_new_title_in_a_stored_history_keeps_its_signatures()
+    {
+        ConsultationChanged stored = new(Profile with { Title = "Mer tvang" }, Deadline, PlanRule.Usual);
+
+        Assert.Single(Reopened(leadFinishes: false).With(stored).Response.Signatures);
+    }
+
+    [Fact]
+    public void a_late_correction_asks_again_and_leaves_the_consultation_closed()
+    {
+        var late = Late(leadFinishes: true);
+
+        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter));
+
+        Assert.Equal(("26/2", ConsultationState.Closed), (changed.Profile.Reference, changed.State));
+        Assert.Empty(changed.Response.Signatures);
+    }
+
+    [Fact]
+    public void a_late_correction_is_refused_where_the_text_takes_none()
+    {
+        var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
+        var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Editor(Kbt), Varres));
+
+        Assert.All(
+            [Late(leadFinishes: false), abandoned, handedOver],
+            it => Assert.Equal("consultation.is_closed", Word(it.Change(Editor(Kbt), null, renumbering, dayAfter))));
+    }
+
+    private static Consultation Late(bool leadFinishes)
+    {
+        var text = Reopened(leadFinishes);
+        return text.After(text.Due(dayAfter));
+    }
+
+    private static Consultation Reopened(bool leadFinishes) => Begin(TwoOfThree, leadFinishes: leadFinishes)
+        .Frozen()
+        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
+        .Signed(Varres)
+        .After(it => it.Reopen(Editor(Kbt), "Feil sak", "hash", Planning.Unlimited, null, Noon));
+}
