@@ -84,8 +84,17 @@ internal static class ConsultationApiRules
     public static ApiRule Sending => new(
         [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
         """
-        If you still have to send the file to the issuer, submit with `unsent: true`, as the desk does. The lead then
-        has a task to send it, which you complete with `PATCH …/submission` `{ sent: true }`.
+        If you still have to send the file to the issuer, submit with `unsent: true`. The response is public at once, and
+        the lead has a task to send it, which you complete with `PATCH …/submission` `{ sent: true }`.
+
+        **A file that was finished at the desk** is not public, and has no submission yet. The response keeps its
+        `state`, has the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
+
+        - `{ sent: true }` submits that file, also after the deadline. Send `If-Match: *`. The letter keeps its date, and
+          the submission and its announcement get the time of this request.
+        - Until then, work on the response, a change of its parties, and a new `title`, `issuer` or `reference` return
+          `409 response.file_fixed`. An oral hearing can still be moved, and its file keeps the time that it has.
+        - Reopening, abandoning and any redaction delete the file with its contact person.
         """);
 
     public static ApiRule Verdicts => new([ConsultationOperations.PutVerdict], """
@@ -93,8 +102,9 @@ internal static class ConsultationApiRules
           `lapsedSections` lists the changed sections, and `…/verdicts/{centre}/difference` shows the changes. The
           signature is valid again when the centre signs the new text, or the section is changed back to the signed
           text.
-        - If an op-ed gets another `title` or `issuer`, every verdict lapses on all sections, and must be given again.
-          Send both with the verdict to be sure that they are what the leader read.
+        - If the consultation gets another `title` or `issuer`, or its `reference` is replaced or removed, every verdict
+          lapses on all sections, and must be given again. Filling in an empty `reference` asks nobody again. Send
+          `title` and `issuer` with the verdict to be sure that they are what the leader read.
         - `sign-except` with `text` and without `except` signs the whole text, with a reservation that is exported.
         - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
         """);

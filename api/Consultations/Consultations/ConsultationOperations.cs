@@ -68,7 +68,7 @@ internal static class ConsultationOperations
     public static Operation BeginSigning { get; } = Operation.Write(
         "beginSigning", "Opens a joint response for the centres' verdicts.", "responses.write").For(editorsOfLead);
     public static Operation ReopenResponse { get; } = Operation.Write(
-        "reopenResponse", "Returns a joint response to drafting, with a reason.", "responses.write").For(editorsOfLead);
+        "reopenResponse", "Returns a joint response to drafting, or discards its unsent file.", "responses.write").For(editorsOfLead);
     public static Operation AbandonResponse { get; } = Operation.Write(
         "abandonResponse", "Abandons a joint response, with a reason.", "responses.write").For(editorsOfLead);
     public static Operation RedactResponse { get; } = Operation.Write(

@@ -43,6 +43,9 @@ internal static class JointTextApiRules
     public static ApiRule Reopening => new([ConsultationOperations.ReopenResponse], """
         An abandoned response can be reopened while its consultation is open. If its sign-off has ended, the lead's request
         also fits the schedule into the days that are left.
+
+        If the response has a `fixedFile`, this only deletes that file, and does not keep the reason. The state and the
+        verdicts stay, and nobody is asked again.
         """);
 
     public static ApiRule Merging => new([ConsultationOperations.AcceptAmendment, ConsultationOperations.RenewAmendment], """
@@ -77,8 +80,8 @@ internal static class JointTextApiRules
     public static ApiRule Correcting => new([ConsultationOperations.PutSection, ConsultationOperations.AcceptAmendment], """
         **Corrections with `leadFinishes`.** Once the parties have been asked, only the lead writes sections or accepts
         amendments. Every party that has answered is then asked again, including those that said no. The same happens
-        after a new `title`, `issuer` or `reference`. These parties get a task, even after the deadline, and an e-mail
-        at once unless they have turned e-mail off.
+        after a new `title` or `issuer`, or a replaced `reference`, which the lead can correct as long as the text.
+        These parties get a task, even after the deadline, and an e-mail at once unless they have turned e-mail off.
 
         A correction with new findings of personal data is refused with `409 response.findings_open`, and is not saved.
         A person must make that correction at the desk, which asks them to confirm the findings.

@@ -263,6 +263,10 @@ internal sealed record JointResponseResponse(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
 
+    /// <summary>SHA-256 of the file that was finished at the desk, while it waits to be sent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FileHash? FixedFile { get; init; }
+
     /// <summary>The length of an op-ed, with spaces and subheadings, and without headline and byline.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Characters { get; init; }
@@ -292,6 +296,7 @@ internal sealed record JointResponseResponse(
     {
         Kind = it.Kind,
         LeadFinishes = it.LeadFinishes,
+        FixedFile = it.FixedFile,
         Characters = it.Characters,
         Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
         Tag = EntityTag.Of(it.Version),

@@ -83,7 +83,7 @@ internal sealed record SubmissionPatch : IMergePatch
     /// <summary>True to erase all earlier channels, receipts, references and outcomes permanently.</summary>
     public bool? EraseEarlier { get; init; }
 
-    /// <summary>True if a file that was <c>unsent</c> has been sent now.</summary>
+    /// <summary>True if a file that was <c>unsent</c>, or finished at the desk, has been sent now.</summary>
     public bool? Sent { get; init; }
 
     public SubmissionChange ToChange(DateTimeOffset now) =>

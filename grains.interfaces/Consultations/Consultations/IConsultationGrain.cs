@@ -216,6 +216,9 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// </summary>
     [Alias("submit")] Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation);
 
+    /// <summary>Deletes the fixed file with its contact person, so that the work goes on. For the lead. Idempotent.</summary>
+    [Alias("discard-file")] Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation);
+
     /// <summary>Returns the submission, or <c>submission.not_found</c>.</summary>
     [Alias("submission")] Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation);
 

@@ -36,7 +36,7 @@ public enum ResponseAction
     /// <summary>End the sign-off without waiting for the others.</summary>
     EndSigning,
 
-    /// <summary>Open the text again.</summary>
+    /// <summary>Open the text again. If its file is fixed, this only discards the file.</summary>
     Reopen,
 
     /// <summary>Give up the text.</summary>
@@ -62,4 +62,7 @@ public enum ResponseAction
 
     /// <summary>Erase texts.</summary>
     Redact,
+
+    /// <summary>Confirm that the fixed file was sent, which publishes it.</summary>
+    ConfirmSending,
 }

@@ -295,6 +295,10 @@ public sealed partial record ResponseView(
     [Id(13)]
     public ImmutableArray<int> WritableSections { get; init; } = [];
 
+    /// <summary>The hash of the finished file that waits to be sent; null if there is none.</summary>
+    [Id(20)]
+    public FileHash? FixedFile { get; init; }
+
     /// <summary>True if <see cref="Actions"/> has the action.</summary>
     public bool Allows(ResponseAction action) => Actions.Contains(action);
 }

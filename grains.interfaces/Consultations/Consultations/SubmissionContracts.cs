@@ -73,13 +73,17 @@ public sealed partial record FoundPart(bool IsTitle, int From, int To, string Ex
 public sealed partial record NewSubmission(
     ResponseFormat Format, string Channel, string? Receipt, string? Reference, string? PublishedUrl, DateTimeOffset? At, ResponseContact? Contact = null)
 {
-    /// <summary>True if this only makes the file, and a person sends it afterwards.</summary>
+    /// <summary>True if a person sends the file afterwards. It is public at once all the same.</summary>
     [Id(0)]
     public bool IsUnsent { get; init; }
 
     /// <summary>The <see cref="FinishPreview.Digest"/> that the lead saw; null to accept the current one.</summary>
     [Id(1)]
     public string? Previewed { get; init; }
+
+    /// <summary>True to fix the file, and publish nothing until <see cref="SubmissionChange.SentAt"/> confirms it.</summary>
+    [Id(2)]
+    public bool OnlyFixesFile { get; init; }
 }
 
 /// <summary>The contact person in a response. Telephone number and e-mail address are the centre's by default.</summary>
@@ -104,7 +108,7 @@ public sealed partial record SubmissionChange(
     [Text(100, ErasedBy.Redaction, Public = true)] string? Reference,
     [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string? PublishedUrl)
 {
-    /// <summary>When the file was sent, if it was made earlier.</summary>
+    /// <summary>When the file was sent, if it was made earlier. It submits a fixed file.</summary>
     [Id(0)]
     public DateTimeOffset? SentAt { get; init; }
 
@@ -115,6 +119,10 @@ public sealed partial record SubmissionChange(
     /// <summary>True to erase all earlier channels, receipts, references and outcomes in the same transaction.</summary>
     [Id(2)]
     public bool ErasesEarlier { get; init; }
+
+    /// <summary>The hash of the file that was sent; null to accept the current one.</summary>
+    [Id(3)]
+    public FileHash? SentFile { get; init; }
 }
 
 /// <summary>The outcome of a request in a response.</summary>

@@ -61,6 +61,9 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, ClosedRefusal, now)),
         ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
 
+        ResponseAction.ConfirmSending =>
+            Response.FinalFile is { Facts.IsUnsent: true } && text.ConfirmSending(by, sentFile: null, now).Refusal is null,
+        ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardFile(by, now)),
         ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
         ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
         ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,

@@ -132,7 +132,13 @@ internal sealed partial record Consultation
             return ConsultationRefusals.IsSubmitted;
         }
 
-        if (Response.IsLockedForSigning && HeadlineOf(wanted.Profile) != HeadlineOf(Profile))
+        var changesHeadline = HeadlineOf(wanted.Profile) != HeadlineOf(Profile);
+        if (changesHeadline && Response.FixedFile is not null)
+        {
+            return ConsultationRefusals.FileIsFixed;
+        }
+
+        if (changesHeadline && Response.IsLockedForSigning)
         {
             return ConsultationRefusals.BeingSigned;
         }
@@ -226,9 +232,13 @@ internal sealed partial record Consultation
     /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
     /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Submit(Caller by, NewSubmission it, Consultation madeOf, Submission? made, DateTimeOffset now) =>
-        CannotSubmit(by, it, now) is { } refusal ? refusal
-        : made is null || !ReferenceEquals(this, madeOf) ? ConsultationRefusals.ChangedMeanwhile
-        : Submitted(made).ToImmutableArray();
+        CannotSubmit(by, it, now) switch
+        {
+            { } refusal => refusal,
+            _ when made is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
+            _ when it.OnlyFixesFile => new ResponseFileFixed(made),
+            _ => Submitted(made).ToImmutableArray(),
+        };
 
     /// <summary>
     /// Applies all automatic changes up to an instant, in their planned order. The result is the same if no silo was running at the planned times.
@@ -278,10 +288,11 @@ internal sealed partial record Consultation
 
     public Consultation With(ImmutableArray<ConsultationEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
 
-    /// <summary>Why the consultation accepts no work on its response from this caller; null if it does. Operators can always import past work.</summary>
+    /// <summary>Why the consultation accepts no work on its response from this caller; null if it does. Operators can import past work.</summary>
     public Refusal? NotOpenTo(Caller by, DateTimeOffset now) => State switch
     {
         ConsultationState.Unknown => ConsultationRefusals.NotFound,
+        _ when Response.FixedFile is not null && Response.Concerns(by) => ConsultationRefusals.FileIsFixed,
         _ when by.IsOperator => null,
         _ when Response.Rules.OutlastsDeadline && (State == ConsultationState.Open || IsOver) => null,
         ConsultationState.Discovered => ConsultationRefusals.NotOpen,

@@ -74,6 +74,8 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ResponseReady => $"marked the response to {id} as ready",
         ResponseNotReady => $"marked the response to {id} as no longer ready",
         FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",
+        ResponseFileFixed it => $"fixed the file of the response to {id} as {it.File.Hash}",
+        ResponseFileDiscarded => $"discarded the fixed file of the response to {id}",
         ResponseSubmitted it => $"submitted the response to {id} as {it.Submission.Hash}",
         SubmissionChanged => $"changed how the response to {id} was sent and received",
         OutcomeRecorded => $"recorded the outcome of the response to {id}",
@@ -140,6 +142,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             $"consultation/h:{happened.Id}", happened.Id, happened.Before.Responsible, happened.After.Responsible),
         .. DiscussionRows.Of(happened),
         .. Notices.Of(happened),
+        .. FixedFile(happened),
         .. Submission(happened),
         .. Change(happened),
         .. SearchDocument.Rows($"consultation/h:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
@@ -213,6 +216,17 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             [Statement.Of($"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {it.Centre.Value}")],
         _ => [],
     };
+
+    /// <summary>The lead's task to send the file is found by this, however old the consultation is.</summary>
+    private static IEnumerable<Statement> FixedFile(AppliedEvent<Consultation, ConsultationEvent> happened)
+    {
+        var response = happened.After.Response;
+        if (response.FixedFile != happened.Before.Response.FixedFile)
+        {
+            var lead = response.FixedFile is null ? null : response.Lead.Value;
+            yield return Statement.Of($"UPDATE consultation_row SET unsent_by = {lead} WHERE id = {happened.Id}");
+        }
+    }
 
     /// <summary>The row by which a submission is listed, and found by the hash of its file.</summary>
     private static IEnumerable<Statement> Submission(AppliedEvent<Consultation, ConsultationEvent> happened)

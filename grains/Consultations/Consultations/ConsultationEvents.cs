@@ -29,6 +29,8 @@ namespace NetworkBackend.Consultations;
 [JsonDerivedType(typeof(ResponseReady), "consultation.response_ready")]
 [JsonDerivedType(typeof(ResponseNotReady), "consultation.response_not_ready")]
 [JsonDerivedType(typeof(FindingConfirmed), "consultation.finding_confirmed")]
+[JsonDerivedType(typeof(ResponseFileFixed), "consultation.file_fixed")]
+[JsonDerivedType(typeof(ResponseFileDiscarded), "consultation.file_discarded")]
 [JsonDerivedType(typeof(ResponseSubmitted), "consultation.response_submitted")]
 [JsonDerivedType(typeof(SubmissionChanged), "consultation.submission_changed")]
 [JsonDerivedType(typeof(OutcomeRecorded), "consultation.outcome_recorded")]
@@ -138,6 +140,12 @@ internal sealed record ResponseReady : ConsultationEvent;
 
 /// <summary>The response is no longer ready, because a required signature was withdrawn.</summary>
 internal sealed record ResponseNotReady : ConsultationEvent;
+
+/// <summary>The lead made the file that it is going to send. Nothing is public yet.</summary>
+internal sealed record ResponseFileFixed(Submission File) : ConsultationEvent;
+
+/// <summary>The fixed file was deleted, with its contact person.</summary>
+internal sealed record ResponseFileDiscarded(DateTimeOffset At) : ConsultationEvent;
 
 /// <summary>A person reviewed a finding and confirmed that the passage may be published.</summary>
 internal sealed record FindingConfirmed(FindingId Id) : ConsultationEvent;

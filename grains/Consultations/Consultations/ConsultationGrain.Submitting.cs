@@ -98,6 +98,19 @@ internal sealed partial class ConsultationGrain
         }
     }
 
+    public Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation) =>
+        Answer(command, it => it.Response.DiscardFile(command.By, Clock.Now()), AppendExtras.None, cancellation);
+
+    /// <summary>A restore has deleted a file again that was discarded after the backup.</summary>
+    public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
+    {
+        var state = Journal.Durable.State;
+        if (state.Response.FixedFile is not null && await files.Submitted(state, cancellation) is null)
+        {
+            await DiscardFile(command, cancellation);
+        }
+    }
+
     public async Task<Outcome<SubmissionView>> Submission(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
@@ -121,14 +134,21 @@ internal sealed partial class ConsultationGrain
         var extras = AppendExtras.None with { Texts = [.. lines.Concat(words).DistinctBy(it => it.Hash)] };
         var outcome = change.ErasesEarlier ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
             : await Record(command, Decide, extras, cancellation);
+        await outbox.DispatchSoon(Id, Journal, cancellation);
         return await Sent(outcome, command.By, cancellation);
 
-        Decision<ConsultationEvent> Decide(Consultation state) => state.Response.ChangeSubmission(command.By, basedOn, state.Revision, change, facts)
-            .Then(_ => change.Outcome is null ? Decision.AlreadySo : state.Response.RecordOutcome(command.By, basedOn, state.Revision, points));
+        Decision<ConsultationEvent> Decide(Consultation state)
+        {
+            var sending = change.SentAt is null ? Decision.AlreadySo : state.ConfirmSending(command.By, change.SentFile, Clock.Now());
+            var sent = state.With(sending.Events).Response;
+            return sending
+                .Then(_ => sent.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
+                .Then(_ => change.Outcome is null ? Decision.AlreadySo : sent.RecordOutcome(command.By, basedOn, state.Revision, points));
+        }
 
         async Task<ErasurePlan<ConsultationEvent>> Plan(Consultation before, ImmutableArray<ConsultationEvent> events)
         {
-            var ever = await Journal.History(cancellation).SelectMany(it => it.After.Response.Submission?.Texts() ?? []).ToListAsync(cancellation);
+            var ever = await Journal.History(cancellation).SelectMany(it => it.After.Response.FinalFile?.Texts() ?? []).ToListAsync(cancellation);
             var replaced = ever.Except(before.With(events).Response.Submission!.Texts());
             return new(Decision.AlreadySo, extras with { Personal = ErasedTexts.Delete(Journal.Stream, replaced) });
         }
@@ -151,10 +171,10 @@ internal sealed partial class ConsultationGrain
     {
         var (file, names, sender) = await files.Final(of, it, at, cancellation);
         var stored = ResponseFiles.ToStore(file);
-        var (facts, lines) = ResponseTexts.Lines(new(it.Channel, it.Receipt, it.Reference, it.PublishedUrl));
+        var (facts, lines) = ResponseTexts.Lines(new(it.Channel, it.Receipt, it.Reference, it.PublishedUrl), isSalted: it.OnlyFixesFile);
         return new(
             new(it.Format, file.Hash, file.Content.Length, stored.Hash, at, names,
-                new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash) { IsUnsent = it.IsUnsent }),
+                new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash) { IsUnsent = it.IsUnsent || it.OnlyFixesFile }),
             [stored, sender, .. lines]);
     }
 

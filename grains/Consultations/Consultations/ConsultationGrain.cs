@@ -166,7 +166,9 @@ internal sealed partial class ConsultationGrain(
         Answer(command, it => it.Response.EndSigning(command.By, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation) =>
-        WithWords(command, reason, (it, hash) => it.Reopen(command.By, reason, hash!, Clock.Now()), cancellation);
+        Journal.Durable.State.Response.FixedFile is null
+            ? WithWords(command, reason, (it, hash) => it.Reopen(command.By, reason, hash!, Clock.Now()), cancellation)
+            : DiscardFile(command, cancellation);
 
     public Task<Outcome<ResponseView>> Abandon(Command command, string reason, CancellationToken cancellation) =>
         WithWords(command, reason, (it, hash) => it.Response.Abandon(command.By, reason, hash!), cancellation);
@@ -257,10 +259,14 @@ internal sealed partial class ConsultationGrain(
 
     /// <summary>For outsiders, a command on a hidden op-ed is decided as if nothing had its id, so that no refusal reveals it.</summary>
     protected override Task<Outcome<Versioned<Consultation>>> Append(
-        Command command, Func<Consultation, Decision<ConsultationEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        base.Append(
-            command, it => it.IsHiddenFrom(command.By) ? decide(Consultation.None).Unless(ConsultationRefusals.NotFound) : decide(it),
-            extras, cancellation);
+        Command command, Func<Consultation, Decision<ConsultationEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+    {
+        return base.Append(command, Decide, extras, cancellation);
+
+        Decision<ConsultationEvent> Decide(Consultation state) => state.IsHiddenFrom(command.By)
+            ? decide(Consultation.None).Unless(ConsultationRefusals.NotFound)
+            : state.DiscardingOutdatedFile(decide(state), Journal.Stream, Clock.Now());
+    }
 
     protected override void WhenRecorded(AppendExtras extras)
     {

@@ -204,6 +204,14 @@ internal static class ConsultationRefusals
         RefusalKind.Invalid, "submission.not_printed",
         "Submitting an op-ed makes it public. Send the export to the newspaper, and submit without `unsent` once it is printed.");
 
+    public static Refusal FileIsFixed { get; } = new(
+        RefusalKind.Conflict, "response.file_fixed",
+        "The file is finished and waits to be sent. Ask the lead to open the response again, with `POST …/response/reopen`.");
+
+    public static Refusal FileWasDiscarded { get; } = new(
+        RefusalKind.Conflict, "submission.file_discarded",
+        "The file that you sent has been discarded since. Read the response again.");
+
     public static Refusal UnknownTopic { get; } = new(
         RefusalKind.Invalid, "consultation.unknown_topic",
         "Use keys of `/v1/topics` in `topics`.");

@@ -29,10 +29,15 @@ internal sealed partial record JointResponse
     public IEnumerable<OrganisationId> NamedSpeakers =>
         ShowsVerdicts ? Speakers.Intersect(Signatures.Select(it => it.Centre)) : [];
 
-    private Refusal? IfSubmitted => State == ResponseState.Submitted ? ConsultationRefusals.IsSubmitted : null;
+    private Refusal? IfFinished => this switch
+    {
+        { State: ResponseState.Submitted } => ConsultationRefusals.IsSubmitted,
+        { FixedFile: not null } => ConsultationRefusals.FileIsFixed,
+        _ => null,
+    };
 
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
-    public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfSubmitted;
+    public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfFinished;
 
     public Decision<ConsultationEvent> AddParty(
         Caller by, OrganisationId party, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
@@ -56,7 +61,7 @@ internal sealed partial record JointResponse
         _ when !Concerns(by) => ConsultationRefusals.NoResponse,
         _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
         _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
-        ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+        _ when IfFinished is { } finished => finished,
         _ when party == Lead => ConsultationRefusals.LeadStays,
         _ => null,
     };

@@ -29,6 +29,7 @@ internal sealed partial record JointResponse
             (ResponsePart.Verdict, VerdictGiven { Verdict: var given }) when given.Centre == it.Centre && !(IsUnderWay && IsCurrent(given)) => [given.TextHash],
             (ResponsePart.Reason, ResponseReopened reopened) => [reopened.ReasonHash],
             (ResponsePart.Reason, ResponseAbandoned abandoned) => [abandoned.ReasonHash],
+            (ResponsePart.File, ResponseFileFixed { File: var file }) when file.Stored == FixedFile?.Stored => [file.Stored, file.Facts.Sender],
             (_, ResponseSubmitted { Submission: var sent }) when it.Part == ResponsePart.File || IsInFile(it) =>
                 [sent.Stored, it.Part == ResponsePart.File ? sent.Facts.Sender : null],
             _ => [],

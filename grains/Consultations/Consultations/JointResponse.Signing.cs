@@ -14,7 +14,7 @@ internal sealed partial record JointResponse
     public ResponseState? StoppedIn { get; init; }
 
     [JsonIgnore]
-    public bool IsStoppedByClock => StoppedIn is not null && SignOff != SignOffOutcome.None && Submission is null;
+    public bool IsStoppedByClock => StoppedIn is not null && SignOff != SignOffOutcome.None && FinalFile is null;
 
     /// <summary>An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.</summary>
     [JsonIgnore]
@@ -89,7 +89,7 @@ internal sealed partial record JointResponse
     /// <param name="now">The current time: of several missed reminders, only the last is sent. Null to get the next change only.</param>
     public IEnumerable<DueStep> Steps(ConsultationPlan plan, ImmutableArray<DateTimeOffset> reminders, DateTimeOffset? now)
     {
-        if (LeftToOperator)
+        if (LeftToOperator || FixedFile is not null)
         {
             yield break;
         }

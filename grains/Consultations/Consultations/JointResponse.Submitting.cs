@@ -18,6 +18,14 @@ internal sealed partial record JointResponse
     /// <summary>The submission; null until the response is submitted.</summary>
     public Submission? Submission { get; init; }
 
+    /// <summary>The finished file while it waits to be sent. Only the parties see it, and the letter cannot change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Submission? FixedFile { get; init; }
+
+    /// <summary>The file that was sent, or is about to be.</summary>
+    [JsonIgnore]
+    public Submission? FinalFile => Submission ?? FixedFile;
+
     /// <summary>The findings that a person must review, first by section and then by verdict.</summary>
     [JsonIgnore]
     public IEnumerable<PlacedFinding> Findings =>
@@ -49,7 +57,7 @@ internal sealed partial record JointResponse
     public bool IsLeadSender => (!NamesSignersOnly && !Rules.SenderMustSign) || Signatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
-    public bool CanBeFinished => CannotFinish is null;
+    public bool CanBeFinished => FixedFile is null && CannotFinish is null;
 
     /// <summary>Changes with all that the lead reads before it finishes the text.</summary>
     [JsonIgnore]
@@ -93,10 +101,19 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
     public Refusal? CannotSubmit(Caller by, Refusal? closedRefusal) =>
-        ForLead(by) ?? IfSubmitted ?? closedRefusal ?? CannotFinish;
+        ForLead(by) ?? IfFinished ?? closedRefusal ?? CannotFinish;
 
     public Refusal? CannotSubmit(Caller by, NewSubmission request, Refusal? closedRefusal) =>
         CannotSubmit(by, closedRefusal) ?? Check(request);
+
+    /// <summary>The work goes on where it was, with all its answers.</summary>
+    public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) => ForLead(by) switch
+    {
+        { } refusal => refusal,
+        _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+        _ when FixedFile is null => Decision.AlreadySo,
+        _ => new ResponseFileDiscarded(now),
+    };
 
     /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
@@ -192,7 +209,7 @@ internal sealed partial record JointResponse
         return Check(details) switch
         {
             { } invalid => invalid,
-            _ when request.IsUnsent && Kind == JointTextKind.OpEd => ConsultationRefusals.NotPrinted,
+            _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd => ConsultationRefusals.NotPrinted,
             _ when request.Contact is { } contact => ResponseContactFields.All.Check(contact),
             _ => null,
         };

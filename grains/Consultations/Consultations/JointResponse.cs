@@ -251,10 +251,15 @@ internal sealed partial record JointResponse
         ResponseReady => this with { State = ResponseState.Ready },
         ResponseNotReady => this with { State = ResponseState.Signing },
         FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
+        ResponseFileFixed it => this with { FixedFile = it.File },
+
+        // The reminders that fell due meanwhile are not made up for.
+        ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
         ResponseSubmitted it => this with
         {
             State = ResponseState.Submitted,
             Submission = it.Submission,
+            FixedFile = null,
             Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
         },
         SubmissionChanged it => this with { Submission = Submission! with { Facts = it.Facts } },
@@ -281,7 +286,7 @@ internal sealed partial record JointResponse
         : Centres.Any(by.MayEditFor) ? null
         : CommonRefusals.NotAnEditor;
 
-    private Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
+    public Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
     private Refusal? ForContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;

@@ -18,15 +18,16 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     public async Task<ResponseFile> Current(Consultation of, ResponseFormat format, CancellationToken cancellation)
     {
         var it = of.Response;
-        return it.Submission is not { } submission
+        return it.FinalFile is not { } submission
             ? await Make(of, format, new(false, of.Deadline), await Names(it, cancellation), await Sender(it, null, cancellation), cancellation)
             : submission.Format == format && await Submitted(of, cancellation) is { } file ? file
-            : await Make(of, format, new(true, submission.At), submission.Names, await Sender(submission, cancellation), cancellation);
+            : await Make(of, format, new(true, submission.FixedAt ?? submission.At), submission.Names,
+                await Sender(submission, cancellation), cancellation);
     }
 
-    /// <summary>The submitted file, byte for byte; null if it was redacted.</summary>
+    /// <summary>The submitted or fixed file, byte for byte; null if it was redacted.</summary>
     public async Task<ResponseFile?> Submitted(Consultation of, CancellationToken cancellation) =>
-        of.Response.Submission is { } submission && await texts.Body(submission.Stored, cancellation) is { Length: > 0 } body
+        of.Response.FinalFile is { } submission && await texts.Body(submission.Stored, cancellation) is { Length: > 0 } body
             ? new(submission.Format, ImmutableCollectionsMarshal.AsImmutableArray(Convert.FromBase64String(body)), submission.Hash) { Title = TitleOf(of) }
             : null;
 
@@ -38,12 +39,8 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return (await Make(of, it.Format, new(true, at), names, sender, cancellation), names, WrittenText.Salted(JournalJson.Write(sender)));
     }
 
-    /// <summary>Encodes a file as a text for storage.</summary>
-    public static StoredText ToStore(ResponseFile file)
-    {
-        var body = Convert.ToBase64String(file.Content.AsSpan());
-        return new(WrittenText.Hash("", body), "", "", body);
-    }
+    /// <summary>Encodes a file for storage. The salt keeps it apart from an erased file with the same bytes.</summary>
+    public static StoredText ToStore(ResponseFile file) => WrittenText.Salted(Convert.ToBase64String(file.Content.AsSpan()));
 
     private static string TitleOf(Consultation of) => of.Profile.Kind switch
     {

@@ -15,6 +15,14 @@ internal static class ResponseTasks
         Consultation text, OrganisationId party, bool isAsked, DateTimeOffset now)
     {
         var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
+
+        // The other parties keep their tasks, so that e-mail does not ask them anew if the text is opened again.
+        if (text.Response.FixedFile is not null && party == text.Response.Lead)
+        {
+            var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
+            return [ForThisRound(new(WaitingTypes.Sending, text.ReadyBy), text, party, now), .. news];
+        }
+
         if (text.State == ConsultationState.Closed)
         {
             return [.. AfterDeadline(text, party, steps).Select(it => ForThisRound(it, text, party, now))];
@@ -87,12 +95,15 @@ internal static class ResponseTasks
 
         var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission
             or WaitingTypes.Section or WaitingTypes.Reading or WaitingTypes.Discussion or WaitingTypes.Signing
-            or WaitingTypes.Findings;
-        if (isForNotes && text.Profile.NotesDue is { } due && due > now && due < step.Until)
+            or WaitingTypes.Findings or WaitingTypes.Sending;
+        if (!isForNotes || text.Profile.Kind != JointTextKind.OralHearing)
         {
-            return step with { Until = due };
+            return step;
         }
 
-        return step;
+        // The deadline of an oral hearing is for asking to take part, which is the lead's job.
+        DateTimeOffset?[] dates = [text.Profile.NotesDue, party == response.Lead ? text.Deadline : null];
+        var earliest = dates.Where(it => it > now && it < step.Until).Min();
+        return step with { Until = earliest ?? step.Until };
     }
 }

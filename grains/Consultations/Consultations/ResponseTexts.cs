@@ -56,11 +56,15 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
-    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(SubmissionChange it)
+    /// <param name="it">The details of a submission.</param>
+    /// <param name="isSalted">True for those of a fixed file, which must share no text with a discarded one.</param>
+    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(SubmissionChange it, bool isSalted = false)
     {
-        var stored = new[] { it.Channel, it.Receipt, it.Reference }.Select(line => line is null ? null : WrittenText.Of("", line)).ToArray();
+        var stored = new[] { it.Channel, it.Receipt, it.Reference }.Select(line => line is null ? null : ToStore(line)).ToArray();
         return (it with { Channel = stored[0]?.Hash, Receipt = stored[1]?.Hash, Reference = stored[2]?.Hash },
             [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]);
+
+        StoredText ToStore(string line) => isSalted ? WrittenText.Salted(line) : WrittenText.Of("", line);
     }
 
     /// <summary>The same for the outcome of a response.</summary>

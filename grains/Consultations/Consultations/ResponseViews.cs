@@ -76,6 +76,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IfFinished = it.CanBeFinished && it.ShowsVerdicts ? Preview(it) : null,
             TakesComments = isOpen && it.IsDiscussed && clock.GetUtcNow() <= of.State.Plan.CommentStop,
             TakesVerdicts = isOpen && it.TakesVerdicts,
+            FixedFile = it.FixedFile?.Hash,
             Actions = allowed.OnResponse(),
             WritableSections = [.. allowed.WritableSections()],
         };
@@ -84,7 +85,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     /// <summary>The submission. Its receipt is shown to participants only.</summary>
     public async Task<SubmissionView> View(ConsultationId id, Consultation of, Caller by, CancellationToken cancellation)
     {
-        var (it, isFull) = (of.Response.Submission!, of.Response.Concerns(by));
+        var (it, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
         var facts = it.Facts;
         var words = await texts.Bodies([.. it.Texts()], cancellation);
         var names = it.Names.ToDictionary(one => one.Id, one => one.Name);

@@ -18,6 +18,13 @@ internal sealed record Submission(
     /// <summary>The outcome of each request in the response; empty until it is recorded.</summary>
     public ImmutableArray<StoredPoint> Outcome { get; init; } = [];
 
+    /// <summary>The date in the letter, if its file was fixed before the submission.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? FixedAt { get; init; }
+
+    /// <summary>The hashes of the file and of all that was stored with it.</summary>
+    public IEnumerable<string> FileAndTexts() => Texts().Concat([Stored, Facts.Sender]).OfType<string>();
+
     /// <summary>The hashes of the texts that can change after the submission.</summary>
     public IEnumerable<string> Texts() =>
         Outcome.SelectMany(it => new[] { it.Asked, it.Note }).Concat([Facts.Channel, Facts.Receipt, Facts.Reference]).OfType<string>().Distinct();

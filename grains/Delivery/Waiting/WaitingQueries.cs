@@ -34,7 +34,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     /// <summary>An activity without a date is sorted by the start of its period, which can be this long ago.</summary>
     private static readonly TimeSpan longestPeriod = TimeSpan.FromDays(366);
 
-    /// <summary>How long a lead is asked to send a finished text whose deadline has passed.</summary>
+    /// <summary>How long a lead is asked to send a published text whose deadline has passed.</summary>
     private static readonly TimeSpan timeToSendLate = TimeSpan.FromDays(7);
 
     private const int MostSources = 200;
@@ -80,6 +80,7 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             TextOf, cancellation);
 
         // A lead can finish after the deadline. Only the latest closed texts are read, because they add up for ever.
+        // A fixed file waits without a limit.
         var late = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile FROM consultation_row c
@@ -88,6 +89,8 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
                 ORDER BY p.deadline DESC, p.consultation DESC LIMIT {(long)AtOnce})
               AND (c.response IN ('drafting', 'frozen', 'signing', 'ready')
                 OR (c.response = 'submitted' AND c.changed > {clock.GetUtcNow() - timeToSendLate}))
+            UNION ALL
+            SELECT c.id AS id, c.profile AS profile FROM consultation_row c WHERE c.unsent_by = {centre.Value}
             """,
             TextOf, cancellation);
         List<WaitingTask> tasks = [];

@@ -102,10 +102,10 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
 
-        Assert.Contains("Svaret er ferdig og offentlig.", lead.Text, StringComparison.Ordinal);
         Assert.Contains("Svaret er ferdig. Send det", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Vi har sendt svaret");
+        Assert.Contains("Svaret er ferdig og offentlig.", lead.Text, StringComparison.Ordinal);
         await lead.Press("Lagre", ("kvittering", "Takk"), ("adresse", ""));
         Assert.Equal("Takk", lead.Page.QuerySelector("[name=kvittering]")!.GetAttribute("value"));
         Assert.DoesNotContain("Send det", await Waiting(lead), StringComparison.Ordinal);
@@ -163,6 +163,7 @@ public class AnsweringAHearing(RunningGateway gateway)
         Assert.Contains("Lag det ferdige svaret", await Waiting(lead), StringComparison.Ordinal);
         await lead.Open($"/desk/{OrganisationOf(lead)}{path}");
         await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"));
+        await lead.Press("Vi har sendt svaret");
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(3, lead.Page.QuerySelectorAll(".signatures li").Length);
         Assert.Contains("Lillevik kommune", lead.Page.QuerySelector(".signatures")!.TextContent, StringComparison.Ordinal);

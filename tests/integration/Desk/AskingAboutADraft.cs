@@ -10,6 +10,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     private const string Draft = "## Kort sagt\n\nVi støtter forslaget.\n\n## Tvang\n\nGunnvor ba om fire uker.";
     private const string Confirm = "Dette kan stå, gå videre";
     private const string Finish = "Lag det ferdige svaret";
+    private const string Sent = "Vi har sendt svaret";
     private string leadId = "";
     private string partyId = "";
     private string id = "";
@@ -32,9 +33,9 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("ny", Finish), InlineData("ny-muntlig", "Lag det ferdige notatet")]
+    [InlineData("ny", Finish, Sent), InlineData("ny-muntlig", "Lag det ferdige notatet", "Vi har sendt notatet")]
     [InlineData("ny-kronikk", "Kronikken står på trykk")]
-    public async Task a_renewed_reservation_is_printed_and_a_silent_lead_is_not(string kind, string finish)
+    public async Task a_renewed_reservation_is_printed_and_a_silent_lead_is_not(string kind, params string[] buttons)
     {
         await Ask(kind);
         await Reload();
@@ -45,7 +46,10 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal("Gunnvor ba om fireseks uker.", party.Page.QuerySelector(".runs")!.TextContent.Trim());
         await party.Press("Gi svar");
         await Reload();
-        await lead.Press(finish);
+        foreach (var button in buttons)
+        {
+            await lead.Press(button);
+        }
 
         var page = await PublicPage();
         Assert.Matches($"(?s)seks uker.*Forbehold fra {partyId}.*Ikke om tvang.*Signert med forbehold", page);
@@ -67,6 +71,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Contains("er endret mens du leste", lead.Text, StringComparison.Ordinal);
         await lead.Press(Finish);
+        await lead.Press(Sent);
         Assert.Matches($@"(?s)ikke står bak.*({partyId}\s*Signerer ikke.*){{2}}", await PublicPage());
         Assert.Matches($@"har skrevet under\s*{leadId}\s*Signert\s*Har ikke skrevet under\s*{partyId}", party.Text);
         Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
@@ -114,6 +119,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await lead.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Spør per@example.org."));
         await lead.Press(Confirm);
         await lead.Press(Finish);
+        await lead.Press(Sent);
 
         Assert.Matches("(?s)ola@example.org.*per@example.org", await PublicPage());
     }
@@ -141,6 +147,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         await Correct();
         await lead.Press("Gi svar", ("svar", "Sign"));
         await lead.Press(Finish);
+        await lead.Press(Sent);
         Assert.Contains("Tar dissens (gjelder et tidligere utkast)", await PublicPage(), StringComparison.Ordinal);
         var search = $"/desk/{leadId}/svar?sok={name.ToUpperInvariant()}";
         await lead.Open(search);

@@ -11,8 +11,8 @@ namespace NetworkBackend.Tests.Desk;
 public class PressingEveryOfferedButton(RunningGateway gateway)
 {
     [Fact]
-    public async Task succeeds_on_an_abandoned_text() =>
-        await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.Abandoned]);
+    public async Task succeeds_while_the_file_is_fixed() =>
+        await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
 
     internal static async Task PressAll(
         RunningGateway gateway, JointTextKind kind, bool leadFinishes, bool isLate, TextStage[] stages)

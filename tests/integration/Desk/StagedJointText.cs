@@ -20,6 +20,7 @@ public enum TextStage
     Signed,
     Ready,
     SignOffEnded,
+    FileFixed,
     Submitted,
     Abandoned,
 }
@@ -89,6 +90,10 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
             case TextStage.SignOffEnded:
                 await Reach(TextStage.Signed);
                 await Done(text.EndSigning(By(lead), none));
+                break;
+            case TextStage.FileFixed:
+                await Reach(LeadFinishes ? TextStage.Signed : TextStage.Ready);
+                await Done(text.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none));
                 break;
             case TextStage.Submitted:
                 await Reach(TextStage.Ready);

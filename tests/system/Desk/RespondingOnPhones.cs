@@ -62,11 +62,13 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await Finish(lead);
         Assert.Equal(12, tapsToAsk + lead.Taps);
         var letter = await WordFile(lead);
+        await lead.Page.GotoAsync(lead.Home);
+        Assert.Contains("Svaret er ferdig. Send det", await lead.Text(), StringComparison.Ordinal);
+        await lead.OpenTask();
+        await lead.Press("Vi har sendt svaret");
         await silent.Page.GotoAsync($"{server.Public.Http.BaseAddress}horingssvar/{id}");
         await silent.Examine();
         Assert.All([letter, await silent.Text()], IsTrueForEach);
-        await lead.Page.GotoAsync(lead.Home);
-        Assert.Contains("Svaret er ferdig. Send det", await lead.Text(), StringComparison.Ordinal);
     }
 
     private static void IsTrueForEach(string text)

@@ -65,6 +65,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         await browser.Find("//ins[contains(., 'Takk')]");
         await browser.Press("Gi svar");
         await browser.Press("Lag det ferdige svaret");
+        await browser.Press("Vi har sendt svaret");
 
         await browser.Find("//main[contains(., 'ferdig og offentlig')][contains(., 'Ikke om natten.')]");
     }

@@ -29,7 +29,7 @@ public class EventsInARestore
     private const string RepeatedAsErasure = """
         activity: registrants_forgotten redacted
         centre: redacted
-        consultation: redacted
+        consultation: redacted file_discarded
         evaluation: redacted
         file: removed
         member: redacted
@@ -54,7 +54,7 @@ public class EventsInARestore
         consultation: response_frozen signing_begun response_reopened centres_reminded sign_off_ended response_ready
         consultation: response_not_ready finding_confirmed response_submitted submission_changed outcome_recorded
         consultation: text_replaced replacement_seen declined reconsidered taken sections_arranged party_added
-        consultation: party_changes_seen speakers_chosen headline_changed sign_off_resumed
+        consultation: party_changes_seen speakers_chosen headline_changed sign_off_resumed file_fixed
         evaluation: planned codes_made answered closed
         feed: entry_joined entry_changed entry_left entry_pinned entry_unpinned entry_picture_changed
         file: stored

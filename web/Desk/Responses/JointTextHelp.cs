@@ -54,7 +54,11 @@ internal static class JointTextHelp
                 words[
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og velg **{oral.Submit}**. Får høringen ny tid, får alle beskjed.",
                     $"Svar på **{words.WhoSpeaks}** Skriv og signer notatet, og vel **{oral.Submit}**. Får høyringa ny tid, får alle beskjed.",
-                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}**. If the hearing is moved, all are told."]),
+                    $"Answer **{words.WhoSpeaks}** Write and sign the notes, and choose **{oral.Submit}**. If the hearing is moved, all are told."],
+                words[
+                    $"Send fila selv, og trykk på **{oral.IsSent}**. Først da blir notatet offentlig.",
+                    $"Send fila sjølve, og trykk på **{oral.IsSent}**. Først då blir notatet offentleg.",
+                    $"Send the file yourselves, and press **{oral.IsSent}**, which makes the notes public."]),
         ];
     }
 }

@@ -102,10 +102,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
             "Send fila til avisa sjølve. Kom tilbake og sei frå når kronikken står på trykk. Då blir han offentleg her òg.",
             "Send the file to the newspaper yourselves. Come back and say so when the op-ed is printed. It then becomes public here too."],
-        words[
-            "Når du trykker, blir notatet offentlig på nettstedet, med navnene på dem som har signert.",
-            "Når du trykkjer, blir notatet offentleg på nettstaden, med namna på dei som har signert.",
-            "This makes the notes public on the site, with the names of those who have signed."]);
+        words.SubmittingMeans);
+
+    public string IsSent => IfOral(
+        words.IsSent,
+        words["Vi har sendt notatet", "Vi har sendt notatet", "We have sent the notes"]);
 
     public string WhomToAsk => Pick(
         words.WhomToAsk,
@@ -213,6 +214,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
 
     public string StateOf(ResponseView response) => (kind, response.State) switch
     {
+        _ when response.FixedFile is not null => words.FileWaits,
         (_, ResponseState.Signing) when response.IsAsking => words.PartiesAreAsked,
         (_, ResponseState.Ready) when response.ForSignersOnly => words.QuorumIsMissed,
         (_, ResponseState.Ready) when response.IsAsking =>
@@ -270,6 +272,10 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Les notatet til høyringa og svar",
             "Read the notes for the hearing and answer"],
         (JointTextKind.OralHearing, WaitingTypes.Submission) => Submit,
+        (JointTextKind.OralHearing, WaitingTypes.Sending) => words[
+            "Notatet er ferdig. Send det, og si fra her",
+            "Notatet er ferdig. Send det, og sei frå her",
+            "The notes are ready. Send them, and say so here"],
         _ => words.TaskOf(type),
     };
 

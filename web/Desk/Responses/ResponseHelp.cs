@@ -55,13 +55,13 @@ internal static class ResponseHelp
                     + "out."]),
             new(words["Sende svaret", "Sende svaret", "Send the response"],
                 words[
-                    $"**{words.Submit}** lager fila og viser svaret på nettstedet.",
-                    $"**{words.Submit}** lagar fila og viser svaret på nettstaden.",
-                    $"**{words.Submit}** makes the file and shows the response on the site."],
+                    $"**{words.Submit}** lager fila. Finner dere en feil, velger dere **{words.OpenTextAgain}**.",
+                    $"**{words.Submit}** lagar fila. Finn de ein feil, vel de **{words.OpenTextAgain}**.",
+                    $"**{words.Submit}** makes the file. If you find a mistake, choose **{words.OpenTextAgain}**."],
                 words[
-                    $"**Dere sender fila selv** til dem som spurte. Trykk så på **{words.IsSent}**.",
-                    $"**De sender fila sjølve** til dei som spurde. Trykk så på **{words.IsSent}**.",
-                    $"**You send the file yourselves** to those who asked. Then press **{words.IsSent}**."],
+                    $"**Dere sender fila selv** til dem som spurte. Trykk så på **{words.IsSent}**. Først da blir svaret offentlig.",
+                    $"**De sender fila sjølve** til dei som spurde. Trykk så på **{words.IsSent}**. Først då blir svaret offentleg.",
+                    $"**You send the file yourselves** to those who asked. Then press **{words.IsSent}**, which makes the response public."],
                 words[
                     $"Må et navn bort etterpå? Åpne **{words.MustSomethingGo}**",
                     $"Må eit namn bort etterpå? Opne **{words.MustSomethingGo}**",

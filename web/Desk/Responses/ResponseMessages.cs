@@ -132,6 +132,16 @@ internal sealed class ResponseMessages : IDeskMessages
             "Dei er ikkje med lenger. Vel nokon andre.",
             "They no longer take part. Choose someone else."),
         new(
+            "response.file_fixed",
+            "Fila er ferdig og skal sendes. Senteret som leder, må åpne teksten igjen først.",
+            "Fila er ferdig og skal sendast. Senteret som leier, må opne teksten att først.",
+            "The file is finished and is going to be sent. The lead centre must open the text again first."),
+        new(
+            "submission.file_discarded",
+            "Teksten er åpnet igjen siden du hentet fila, så den fila gjelder ikke lenger. Se over teksten, og send den nye fila.",
+            "Teksten er opna att sidan du henta fila, så den fila gjeld ikkje lenger. Sjå over teksten, og send den nye fila.",
+            "The text was opened again since you got the file, so that file no longer counts. Check the text, and send the new file."),
+        new(
             "response.lead_cannot_leave",
             "Dere leder arbeidet. Gi fra dere ledelsen først.",
             "De leier arbeidet. Gi frå dykk leiinga først.",

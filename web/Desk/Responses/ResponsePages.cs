@@ -27,7 +27,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             { Buttons = ["opp", "ned", "slett", "hent"] },
         new("responseFile", "GET", "/desk/{organisation}/svar/{id}/svar.docx", Role.Reader, With<ConsultationId>(File)),
         new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
-            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "gi-opp", "lukk", "slett-overskrift"] },
+            { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "forkast-fil", "gi-opp", "lukk", "slett-overskrift"] },
         new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
             { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave] },
         new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
@@ -122,6 +122,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         "lukk" => (await consultation.Close(it.Command(), cancellation)).Refusal,
         "nok" => (await consultation.EndSigning(it.Command(), cancellation)).Refusal,
         "apne" => (await consultation.Reopen(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
+        "forkast-fil" => (await consultation.DiscardFile(it.Command(), cancellation)).Refusal,
         "gi-opp" => (await consultation.Abandon(it.Command(), it.Line("grunn", CommandTextLimits.ResponseReason), cancellation)).Refusal,
         _ => it.At.Words.UnknownButton,
     }, cancellation);
@@ -164,7 +165,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             ? DeskResponse.To(string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/svar/{it.Values["id"]}/del/{section}"), "lagret") : shown;
     }
 
-    /// <summary>Only a written response has yet to be sent. The other kinds go through their newspaper or hearing.</summary>
+    /// <summary>A letter or notes have yet to be sent. An op-ed is printed already.</summary>
     private Task<DeskResponse> Submit(DeskRequest request, CancellationToken cancellation) => Step(request, async consultation =>
     {
         if (request.HasImpossibleEmail("epost"))
@@ -183,7 +184,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         ResponseContact contact = new(request.LineOrNull("kontakt"), request.LineOrNull("telefon"), request.Email("epost"));
         NewSubmission submission = new(ResponseFormat.Docx, channel, Receipt: null, Reference: null, request.Address("adresse"), At: null, contact)
         {
-            IsUnsent = isLetter,
+            OnlyFixesFile = profile.Kind != JointTextKind.OpEd,
             Previewed = request.LineOrNull("sett"),
         };
         return (await consultation.Submit(request.Command(), submission, cancellation)).Refusal;
@@ -206,6 +207,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         {
             Outcome = PublicForm.FieldsOf(it, "punkt-").Any() ? [.. points] : null,
             SentAt = it.Button == "sendt" ? it.At.Site.Now : null,
+            SentFile = it.LineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
             ErasesEarlier = it.ErasesEarlier,
         };
         return (await consultation.ChangeSubmission(it.Command(), null, change, cancellation)).Refusal;

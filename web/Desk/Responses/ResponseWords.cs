@@ -135,10 +135,9 @@ internal static class ResponseWords
             "Kvar står det? Eller korleis vart det?",
             "Where does it say so? Or how did it turn out?"];
         public string SubmittingMeans => words[
-            "Når du trykker, lages svaret som en fil med navnene på dem som har signert. Det blir offentlig på nettstedet. Last så ned filen, og send den til dem som spør.",
-            "Når du trykkjer, blir svaret laga som ei fil med namna på dei som har signert. Det blir offentleg på nettstaden. Last så ned fila, og send ho til dei som spør.",
-            "This makes the response into a file with the names of those who have signed. It becomes public on the "
-            + "site. Then download the file, and send it to those who asked."];
+            "Når du trykker, får du en fil med navnene på dem som har signert. Les den, og send den til dem som spør. Ingenting blir offentlig før dere sier at den er sendt.",
+            "Når du trykkjer, får du ei fil med namna på dei som har signert. Les ho, og send ho til dei som spør. Ingenting blir offentleg før de seier at ho er send.",
+            "This makes a file with the names of those who have signed. Read it, and send it to those who asked. Nothing becomes public until you say that it is sent."];
         public string SentHow => words["Hvordan sender dere det?", "Korleis sender de det?", "How will you send it?"];
         public string Submit => words["Lag det ferdige svaret", "Lag det ferdige svaret", "Finish the response"];
         public string FileToSend => words[

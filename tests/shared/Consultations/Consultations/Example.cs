@@ -18,6 +18,7 @@ internal static class Example
     public static readonly DateTimeOffset Deadline = new(2026, 6, 1, 10, 0, 0, TimeSpan.Zero);
     public static readonly ConsultationProfile Profile = new("NOU 2026: 1", "Helse- og omsorgsdepartementet", "26/1", [], ["Hva mener dere?"]);
     public static readonly NewSubmission Sent = new(ResponseFormat.Docx, "regjeringen.no", null, null, null, null);
+    public static readonly NewSubmission Finished = Sent with { OnlyFixesFile = true, Contact = new("Gunnvor Li", null, null) };
     public static readonly ResponseFindings Findings = new(new TestKey());
     public static readonly ConsultationContext NothingMissing = new([]);
     public static readonly Quorum TwoOfThree = new(2, [], IfMissed.DoNotSubmit);
@@ -73,6 +74,9 @@ internal static class Example
 
     public static Decision<ConsultationEvent> Submit(this Consultation it, DateTimeOffset? now = null) =>
         it.Submit(Editor(it.Response.Lead), Sent, it, it.Made(), now ?? Noon);
+
+    public static Decision<ConsultationEvent> FixFile(this Consultation it, DateTimeOffset? now = null) =>
+        it.Submit(Editor(it.Response.Lead), Finished, it, it.Made(), now ?? Noon);
 
     public static Decision<ConsultationEvent> Write(this Consultation it, OrganisationId by, int number, string text) =>
         it.Response.Write(Editor(by), it.Response.Sections[number - 1].Version, Section(number, text), null);

@@ -1,5 +1,7 @@
+using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Tests.Faults;
 using static NetworkBackend.Tests.Consultations.Example;
@@ -12,7 +14,7 @@ namespace NetworkBackend.Tests.Consultations;
 /// </summary>
 public class RandomHistories
 {
-    private const int Steps = 160;
+    private const int Steps = 320;
     private static readonly int stories = Trials.Size(60, 100, 300);
 
     [Theory, InlineData(false), InlineData(true)]
@@ -35,9 +37,10 @@ public class RandomHistories
         Assert.All(
             new[] { "write yes", "write precondition.failed", "write response.not_drafting", "freeze yes", "sign yes", "judge yes",
                 "judge verdict.text_changed", "reopen yes", "clock yes", "move yes", "confirm yes", "submit yes", "submit response.is_submitted",
-                "add yes", "leave yes", "hand-over yes" },
+                "add yes", "leave yes", "hand-over yes", "rename yes", "finish yes", "discard yes", "send yes" },
             it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}"));
         Assert.Contains("submit response.findings_open", done.Keys);
+        Assert.Contains("judge response.file_fixed", done.Keys);
         Assert.Equal(leadFinishes, done.GetValueOrDefault("correct yes") > stories);
         Assert.Equal(leadFinishes, done.ContainsKey("correct response.findings_open"));
     }
@@ -54,6 +57,7 @@ public class RandomHistories
         private readonly List<OrganisationId> _parties = [Kbt, Varres, Bikuben];
         private OrganisationId _lead = Kbt;
         private List<string>? _sent;
+        private string? _fixedLetter;
         private Consultation _it = Begin(
             new(
                 seed % 3 + 1, seed % 2 == 0 ? [] : [Varres], seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit),
@@ -62,17 +66,25 @@ public class RandomHistories
 
         private JointResponse Response => _it.Response;
 
-        public string Step() => _random.Next(20) switch
+        /// <summary>The stories work on after the deadline, but not on a fixed file.</summary>
+        private Refusal? ClosedRefusal => _fixedLetter is null ? null : _it.NotOpenTo(Editor(_lead), _now);
+
+        private string Letter => JournalJson.Write(
+            new { _it.Profile, Response.Lead, Response.Named, Text = Response.Parts.Select(it => it.Hash) });
+
+        public string Step() => _random.Next(25) switch
         {
             < 5 => Write(),
-            5 => Take("freeze", Response.Freeze(Editor(_lead), null)),
-            6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, null, _now)),
+            5 => Take("freeze", Response.Freeze(Editor(_lead), ClosedRefusal)),
+            6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, ClosedRefusal, _now)),
             8 or 9 or 10 => Judge(),
             11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
             12 => Clock(),
             13 => Confirm(),
-            14 or 15 or 16 => Take("submit", _it.Submit(_now), () => _sent = [.. _written.Select(it => it[^1])]),
+            14 or 15 or 16 => Take("submit", _it.Submit(_now), NoteSent),
             17 or 18 => ChangeParties(),
+            19 or 20 or 21 or 22 => FinishOrSend(),
+            23 when _random.Next(2) == 0 => Rename(),
             _ => Take("move", _it.Change(Editor(_lead), null, new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null), _now)),
         };
 
@@ -93,6 +105,18 @@ public class RandomHistories
             if (Response.Lead != _lead || centres.Any(it => Response.Concerns(Reader(it)) != _parties.Contains(it)))
             {
                 return "somebody else leads, or has access";
+            }
+
+            var outsider = new ResponseViews(null!, TimeProvider.System).View(default, new(_it, 0), Caller.Public, coordinates: false);
+            var isPublic = outsider.Response is not null || SubmissionOutbox.MessageFor(Consultation.None, _it) is not null;
+            if (isPublic != (_sent is not null))
+            {
+                return "it is public without being sent, or sent without being public";
+            }
+
+            if (_fixedLetter is not null && _fixedLetter != Letter)
+            {
+                return "the letter has changed since its file was fixed";
             }
 
             var signers = _said.Where(it => Stands(it.Value)).Select(it => it.Key).ToHashSet();
@@ -137,7 +161,7 @@ public class RandomHistories
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
             var what = Response.IsAsking && by == _lead ? "correct" : "write";
-            return Take(what, Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), null), () =>
+            return Take(what, Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), ClosedRefusal), () =>
             {
                 if (isNew)
                 {
@@ -159,7 +183,8 @@ public class RandomHistories
             CentreVerdict given = new(
                 centre, verdict, [.. except], null, [.. read.Select((text, i) => new SignedSection(i + 1, 0, Section(i + 1, text).Hash))], _now);
             return Take(
-                "judge", Response.Judge(Leader(centre), given, verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null, _it.Plan, null, _now),
+                "judge",
+                Response.Judge(Leader(centre), given, verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null, _it.Plan, ClosedRefusal, _now),
                 () => _said[centre] = (verdict, except, read));
         }
 
@@ -168,7 +193,7 @@ public class RandomHistories
             var centre = centres[_random.Next(centres.Length)];
             if (!_parties.Contains(centre))
             {
-                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, null, _now), () => _parties.Add(centre));
+                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, ClosedRefusal, _now), () => _parties.Add(centre));
             }
 
             if (_random.Next(2) == 0)
@@ -182,6 +207,35 @@ public class RandomHistories
                 _said.Remove(centre);
             });
         }
+
+        /// <summary>An answer belongs to the heading that was read. Only a missing case number can be filled in.</summary>
+        private string Rename()
+        {
+            var other = $"{_random.Next()}";
+            var change = _random.Next(5) switch
+            {
+                0 => ConsultationChange.None with { Title = other },
+                1 => ConsultationChange.None with { Issuer = other },
+                2 => ConsultationChange.None with { Reference = "" },
+                _ => ConsultationChange.None with { Reference = other },
+            };
+            var fillsIn = change.Reference is not null && _it.Profile.Reference is "";
+            return Take("rename", _it.Change(Editor(_lead), null, change, _now), fillsIn ? null : _said.Clear);
+        }
+
+        private string FinishOrSend()
+        {
+            if (_fixedLetter is null)
+            {
+                return Take("finish", _it.FixFile(_now), () => _fixedLetter = Letter);
+            }
+
+            return _random.Next(2) == 0
+                ? Take("discard", Response.DiscardFile(Editor(_lead), _now), () => _fixedLetter = null)
+                : Take("send", _it.ConfirmSending(Editor(_lead), sentFile: null, _now), NoteSent);
+        }
+
+        private void NoteSent() => _sent = [.. _written.Select(it => it[^1])];
 
         private string Confirm()
         {

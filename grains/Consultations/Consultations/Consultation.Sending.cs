@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Shared.Texts;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The two ways out of a fixed file: the lead confirms that it was sent, or it is discarded.</summary>
+internal sealed partial record Consultation
+{
+    /// <summary>No date refuses this, because the letter has left already.</summary>
+    /// <param name="by">The caller.</param>
+    /// <param name="sentFile">The hash of the file that was sent; null for the current one.</param>
+    /// <param name="now">The current time, which becomes that of the submission.</param>
+    public Decision<ConsultationEvent> ConfirmSending(Caller by, FileHash? sentFile, DateTimeOffset now)
+    {
+        if (CannotConfirmSending(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (sentFile is not null && sentFile != Response.FinalFile?.Hash)
+        {
+            return ConsultationRefusals.FileWasDiscarded;
+        }
+
+        if (Response.FixedFile is not { } file)
+        {
+            return Decision.AlreadySo;
+        }
+
+        var sent = file with { At = now, FixedAt = file.At, Facts = file.Facts with { IsUnsent = false } };
+        return Submitted(sent).ToImmutableArray();
+    }
+
+    /// <summary>
+    /// Completes any decision. Some steps cannot wait for the lead, such as an erasure, or a withdrawal that a restore
+    /// repeats. They discard the fixed file, and a discarded file is deleted in the same transaction.
+    /// </summary>
+    public Decision<ConsultationEvent> DiscardingOutdatedFile(
+        Decision<ConsultationEvent> decision, string stream, DateTimeOffset now)
+    {
+        if (Response.FixedFile is not { } file || !decision.Events.Any(OutdatesFile))
+        {
+            return decision;
+        }
+
+        var isDiscarded = decision.Events.Any(it => it is ResponseFileDiscarded);
+        return decision with
+        {
+            Events = isDiscarded ? decision.Events : [new ResponseFileDiscarded(now), .. decision.Events],
+            Personal = [.. decision.Personal ?? [], .. ErasedTexts.Delete(stream, file.FileAndTexts())],
+        };
+    }
+
+    private Refusal? CannotConfirmSending(Caller by) =>
+        Response.Submission is null ? Response.ForLead(by) : Response.CannotChangeSubmission(by);
+
+    private static bool OutdatesFile(ConsultationEvent change) =>
+        change is ResponseFileDiscarded or ResponseRedacted or ResponseAbandoned or VerdictGiven or PartyLeft or LeadChanged;
+}

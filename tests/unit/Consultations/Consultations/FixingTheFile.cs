@@ -1,0 +1,106 @@
+using NetworkBackend.Callers;
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Waiting;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class FixingTheFile
+{
+    private const string Stream = "consultation/h:con-1";
+    private static readonly Caller lead = Editor(Kbt);
+    private static readonly DateTimeOffset nextYear = Deadline.AddYears(1);
+    private static readonly Consultation signed = Begin(TwoOfThree, leadFinishes: true)
+        .After(it => it.BeginSigning(lead, Planning.Unlimited, null, Noon))
+        .Signed(Kbt, Varres);
+
+    private static readonly Consultation finished = signed.After(signed.FixFile());
+
+    [Fact]
+    public void nobody_can_change_the_letter()
+    {
+        Assert.Equal([ResponseAction.Reopen, ResponseAction.Abandon, ResponseAction.Redact], ActionsBesideSending(Leader(Kbt)));
+        Assert.Equal(ActionsBesideSending(Leader(Kbt)), ActionsBesideSending(Caller.System));
+        Assert.Empty(ActionsBesideSending(Leader(Varres)));
+        var none = ConsultationChange.None;
+        Assert.All(
+            [none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }],
+            it => Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon))));
+
+        static IEnumerable<ResponseAction> ActionsBesideSending(Caller by) =>
+            new AllowedActions(finished, by, Noon).OnResponse().Where(it => it != ResponseAction.ConfirmSending);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void a_year_later_the_lead_still_has_the_task_and_can_confirm(bool leadFinishes)
+    {
+        var ready = leadFinishes ? signed : Signing.Signed(Kbt, Varres, Bikuben);
+        var text = ready.After(ready.FixFile());
+        var late = text.After(text.Due(nextYear));
+        Assert.Null(late.Response.Submission);
+        Assert.Equal(WaitingTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
+
+        var sent = late.After(late.ConfirmSending(lead, sentFile: null, nextYear));
+
+        Assert.Equal((nextYear, Noon), (sent.Response.Submission!.At, sent.Response.Submission.FixedAt));
+        Assert.Empty(TasksOf(Kbt, sent, nextYear));
+        Assert.Equal("so", Word(sent.ConfirmSending(lead, sentFile: null, nextYear)));
+        Assert.Equal("response.is_submitted", Word(sent.Response.DiscardFile(lead, nextYear)));
+    }
+
+    [Fact]
+    public void only_the_lead_confirms_and_only_the_current_file()
+    {
+        Assert.Equal("response.not_lead", Word(finished.ConfirmSending(Leader(Varres), sentFile: null, Noon)));
+        Assert.Equal("response.not_lead", Word(finished.Response.DiscardFile(Leader(Varres), Noon)));
+        Assert.Equal("response.not_found", Word(finished.ConfirmSending(Leader(Sagatun), sentFile: null, Noon)));
+        Assert.Equal("submission.file_discarded", Word(finished.ConfirmSending(lead, new FileHash(new('b', 64)), Noon)));
+    }
+
+    [Fact]
+    public void opening_again_gives_no_party_a_new_task_or_a_missed_reminder()
+    {
+        var lastHour = Deadline.AddHours(-1);
+        var waiting = finished.After(finished.Due(lastHour));
+
+        var opened = waiting.After(it => it.DiscardFile(lead, lastHour));
+
+        Assert.Equal("so", Word(opened.Due(lastHour)));
+        Assert.Equal("so", Word(opened.Response.DiscardFile(lead, lastHour)));
+        Assert.Empty(TasksOf(Varres, opened, lastHour));
+        Assert.All([waiting, opened], it => Assert.Equal(TasksOf(Bikuben, signed, Noon), TasksOf(Bikuben, it, lastHour)));
+    }
+
+    [Theory, InlineData(-1, 0), InlineData(1, 5), InlineData(6, 9), InlineData(10, 9)]
+    public void the_task_to_send_notes_names_the_earliest_coming_date(int today, int due)
+    {
+        var oral = Profile with { Kind = JointTextKind.OralHearing, NotesDue = Deadline.AddDays(5), HeldAt = Deadline.AddDays(9) };
+
+        var task = TasksOf(Kbt, finished with { Profile = oral }, Deadline.AddDays(today)).Single();
+
+        Assert.Equal(Deadline.AddDays(due), task.Until);
+    }
+
+    [Theory]
+    [InlineData("signature-withdrawn", "varres,1", false), InlineData("party-left", "varres", false)]
+    [InlineData("lead-handed-over", "varres", false), InlineData("abandoned", "", false)]
+    [InlineData("party-left", "sagatun", true), InlineData("signature-withdrawn", "bikuben,1", true)]
+    public void a_restore_discards_the_file_if_it_repeats_a_withdrawal(string step, string subject, bool staysFixed)
+    {
+        var repeated = new ResponseRemovals().Repeat(finished, new(step, subject), new(Stream, Noon));
+
+        Assert.Equal(staysFixed, StaysFixed(repeated));
+    }
+
+    [Fact]
+    public void the_successor_of_a_closed_lead_makes_its_own_file() =>
+        Assert.False(StaysFixed(finished.Response.InheritLead(Kbt, Varres)));
+
+    private static bool StaysFixed(Decision<ConsultationEvent> decision) =>
+        finished.After(finished.DiscardingOutdatedFile(decision, Stream, Noon)).Response.FixedFile is not null;
+
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text, DateTimeOffset now) =>
+        [.. ResponseTasks.Of(text, party, isAsked: false, now)];
+}

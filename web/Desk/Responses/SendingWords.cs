@@ -1,0 +1,45 @@
+using NetworkBackend.Web.Desk.Words;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>The texts about a finished file that waits to be sent.</summary>
+internal static class SendingWords
+{
+    extension(DeskWords words)
+    {
+        public string FileWaits => words[
+            "Teksten er ferdig, men ikke offentlig ennå.",
+            "Teksten er ferdig, men ikkje offentleg enno.",
+            "The text is finished, but not public yet."];
+
+        public string SendingPublishes => words[
+            "Da blir teksten offentlig på nettstedet, og kan ikke rettes mer.",
+            "Då blir teksten offentleg på nettstaden, og kan ikkje rettast meir.",
+            "The text then becomes public on the site, and can no longer be corrected."];
+
+        public string OpeningAgainMeans => words[
+            "Fant dere en feil, eller vil flere svare? Åpner dere teksten igjen, må dere lage en ny fil. Svarene står til dere retter noe.",
+            "Fann de ein feil, eller vil fleire svare? Opnar de teksten att, må de lage ei ny fil. Svara står til de rettar noko.",
+            "Found a mistake, or do more want to answer? If you open the text again, you must make a new file. The answers stand until you correct something."];
+
+        public string CorrectingNeedsLaterDeadline => words[
+            "Fristen er ute. For å arbeide videre må dere legge inn en senere frist.",
+            "Fristen er ute. For å arbeide vidare må de leggje inn ein seinare frist.",
+            "The deadline has passed. To work on, you must enter a later deadline."];
+
+        public string OpenTextAgain => words[
+            "Åpne teksten igjen",
+            "Opne teksten att",
+            "Open the text again"];
+
+        public string ErasingDiscardsFile => words[
+            "Sletter dere noe nå, forsvinner den ferdige fila også. Har dere sendt den, så si fra om det først.",
+            "Slettar de noko no, forsvinn den ferdige fila òg. Har de sendt ho, så sei frå om det først.",
+            "If you erase anything now, the finished file goes too. If you have sent it, confirm that first."];
+
+        public string AskLeadToOpen(string lead) => words[
+            $"{lead} skal sende fila. Vil dere svare, endre noe eller trekke dere? Be {lead} åpne teksten igjen.",
+            $"{lead} skal sende fila. Vil de svare, endre noko eller trekkje dykk? Be {lead} opne teksten att.",
+            $"{lead} is going to send the file. Do you want to answer, change something or leave? Ask {lead} to open the text again."];
+    }
+}
