@@ -58,7 +58,7 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     public static ListedItem Of(SubmittedResponse response, SiteContext at) => new(
         $"responses/{response.Consultation}",
         response.Title,
-        at.Words.WhoWroteText(response.Kind, at.Together(response.Centres), response.Issuer),
+        at.Words.WhoWroteText(response.Kind, SignersOf(response, at), response.Issuer),
         at.Links.Of(response.Consultation, response.Title))
     {
         Authors = [.. response.Centres.Select(at.NameOf)],
@@ -88,5 +88,14 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         var title = text?.Title ?? "";
         var byline = $"{at.Briefly(entry.Centres)}, {NorwegianDates.Day(entry.Published, at.Words, at.Now)}";
         return new($"updates/{entry.Update}", title, byline, at.Links.Of(entry.Update, title)) { Written = (title, text?.Language ?? "nb") };
+    }
+
+    private static string SignersOf(SubmittedResponse response, SiteContext at)
+    {
+        var names =
+            from signer in response.Centres
+            let name = at.NameOf(signer)
+            select response.WithReservation.Contains(signer) ? at.Words.SignerWithReservation(name) : name;
+        return at.Words.InARow([.. names]);
     }
 }

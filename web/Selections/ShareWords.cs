@@ -136,6 +136,9 @@ internal static class ShareWords
             $"Lista tek berre utgangspunkt i {places}. Resten av det du skreiv, ligg like ved eller er ukjent.",
             $"The list is based only on {places}. The rest of what you entered is close by, or unknown."];
 
+        public string SignerWithReservation(string name) =>
+            words[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
+
         public string HaveAnswered(string centres, string issuer) =>
             $"{centres} {words["har svart på høringen fra", "har svara på høyringa frå", "responded to the consultation from"]} {issuer}.";
 

@@ -88,14 +88,15 @@ internal sealed class ConsultationEndpoints : IEndpoints
 
     private static async Task<ApiResult<JointResponseResponse>> Begin(
         ConsultationId id, Write<ResponseRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation)).ToResult(JointResponseResponse.From) with
+        (await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By)) with
         {
             Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/response",
         };
 
     private static async Task<ApiResult<JointResponseResponse>> Response(
         ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.For(caller));
 
     private static async Task<ApiResult<SectionResponse>> Section(
         ConsultationId id, int number, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
@@ -120,11 +121,13 @@ internal sealed class ConsultationEndpoints : IEndpoints
 
     private static async Task<ApiResult<JointResponseResponse>> MoveSection(
         ConsultationId id, int number, Write<MoveRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> DeleteSection(
         ConsultationId id, int number, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).DeleteSection(write.Command, number, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).DeleteSection(write.Command, number, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<ListResponse<SectionVersionResponse>>> Versions(
         ConsultationId id, int number, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
@@ -147,30 +150,35 @@ internal sealed class ConsultationEndpoints : IEndpoints
     private static async Task<ApiResult<JointResponseResponse>> Freeze(
         ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
         (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
-            : await grains.Consultation(id).Freeze(write.Command, cancellation)).ToResult(JointResponseResponse.From);
+            : await grains.Consultation(id).Freeze(write.Command, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Sign(
         ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
         (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
-            : await grains.Consultation(id).BeginSigning(write.Command, cancellation)).ToResult(JointResponseResponse.From);
+            : await grains.Consultation(id).BeginSigning(write.Command, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> EndSigning(
         ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).EndSigning(write.Command, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).EndSigning(write.Command, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Reopen(
         ConsultationId id, Write<ReasonRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Abandon(
         ConsultationId id, Write<ReasonRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Judge(
         ConsultationId id, OrganisationId centre, Write<VerdictRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Redact(
         ConsultationId id, Write<ResponseRedactRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 }

@@ -75,6 +75,12 @@ internal static class JointTextApiRules
         **With `leadFinishes`**, the deadline is the only date, and reminders are sent 7, 2 and 1 days before it. At the
         deadline, the consultation closes and the parties' tasks end. Verdicts, corrections and the submission remain
         possible afterwards. Comments and amendments go on while the response is `signing` or `ready`.
+
+        The request opens the consultation, and asks the parties at once, so the response is `signing`. It is saved as
+        `drafting` instead, and asks nobody, if it has no text, has findings of personal data (`openFindings`), or names
+        another centre than yours as the lead. The parties can already read such a draft. The lead asks with
+        `POST …/response/signing`, which returns `409 response.findings_open` until a person has confirmed every
+        finding. `hidesVerdicts` cannot be combined with `leadFinishes`.
         """);
 
     public static ApiRule Correcting => new([ConsultationOperations.PutSection, ConsultationOperations.AcceptAmendment], """

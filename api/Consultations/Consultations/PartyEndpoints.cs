@@ -38,7 +38,7 @@ internal sealed class PartyEndpoints : IEndpoints
 
     private static async Task<ApiResult<JointResponseResponse>> Add(
         ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<NoContent>> Leave(
         ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
@@ -46,9 +46,11 @@ internal sealed class PartyEndpoints : IEndpoints
 
     private static async Task<ApiResult<JointResponseResponse>> HandOver(
         ConsultationId id, Write<LeadRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> ChooseSpeakers(
         ConsultationId id, Write<SpeakersRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation)).ToResult(JointResponseResponse.From);
+        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation))
+            .ToResult(JointResponseResponse.For(write.Command.By));
 }

@@ -5,6 +5,7 @@ using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Proceedings;
+using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
@@ -74,7 +75,14 @@ internal sealed record ResponseRequest
     [OneOf("nb", "nn", "en")]
     public string Language { get; init; } = "nb";
 
-    public required QuorumRecord Quorum { get; init; }
+    /// <summary>
+    /// True for one text, one deadline and one question: the request also opens the consultation, and asks the parties
+    /// for their verdicts. Omit it to follow the consultation's plan.
+    /// </summary>
+    public bool LeadFinishes { get; init; }
+
+    /// <summary>The signatures that are needed. By default, one is enough.</summary>
+    public QuorumRecord Quorum { get; init; } = new() { AtLeast = 1, IfMissed = IfMissed.SubmitForSigners };
 
     /// <summary>True to hide the verdicts of others until all participants have answered or the sign-off has ended.</summary>
     public bool HidesVerdicts { get; init; }
@@ -92,6 +100,10 @@ internal sealed record ResponseRequest
     public NewResponse ToResponse() => new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
     {
         Change = Network is null && Topics is null ? null : ConsultationChange.None with { Network = Network, Topics = Topics },
+        LeadFinishes = LeadFinishes,
+        OpensConsultation = LeadFinishes,
+        Asks = LeadFinishes,
+        WaitsForReview = LeadFinishes,
     };
 }
 
@@ -259,7 +271,13 @@ internal sealed record JointResponseResponse(
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }
 
-    /// <summary>True for a text that was begun at the desk: no date ends the work, and its lead finishes it.</summary>
+    /// <summary>
+    /// What you can do next: the <c>operationId</c> of each change that the state, your role and your scopes allow now,
+    /// such as <c>putVerdict</c>. A request can still be refused for its content. <c>resolveThread</c> is never listed.
+    /// </summary>
+    public ImmutableArray<string> AllowedOperations { get; init; }
+
+    /// <summary>True if no date ends the work, and the lead finishes it. The desk begins every text in this way.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
 
@@ -278,7 +296,9 @@ internal sealed record JointResponseResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static JointResponseResponse From(ResponseView it) => new(
+    public static Func<ResponseView, JointResponseResponse> For(Caller caller) => view => From(view, caller);
+
+    private static JointResponseResponse From(ResponseView it, Caller caller) => new(
         Consultation: it.Consultation,
         State: it.State,
         Lead: it.Lead,
@@ -299,6 +319,14 @@ internal sealed record JointResponseResponse(
         FixedFile = it.FixedFile,
         Characters = it.Characters,
         Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
-        Tag = EntityTag.Of(it.Version),
+        AllowedOperations = ResponseOperations.Allowed(it, caller),
+        Tag = TagOf(it),
     };
+
+    /// <summary>The time for comments ends without an event, and that changes the allowed operations.</summary>
+    private static EntityTag TagOf(ResponseView view)
+    {
+        var commentsHaveEnded = view is { State: ResponseState.Drafting or ResponseState.Frozen, TakesComments: false };
+        return EntityTag.Of(view.Version, commentsHaveEnded ? "late" : null);
+    }
 }

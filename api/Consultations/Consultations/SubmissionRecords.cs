@@ -122,8 +122,12 @@ internal sealed record SignatoryResponse(OrganisationId Centre, string Name, Ver
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ForEarlierDraft { get; init; }
 
+    /// <summary>The reservation or the reasons that the letter prints, in Markdown. Omitted once they are erased.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Text { get; init; }
+
     public static SignatoryResponse From(Signatory it) =>
-        new(it.Centre, it.Name, it.Verdict, it.At, it.Except) { ForEarlierDraft = it.IsForEarlierDraft };
+        new(it.Centre, it.Name, it.Verdict, it.At, it.Except) { ForEarlierDraft = it.IsForEarlierDraft, Text = it.Statement };
 }
 
 /// <summary>A section as it was signed.</summary>
@@ -170,8 +174,15 @@ internal sealed record SubmissionResponse(
     /// <summary>Those who are named because they dissented.</summary>
     public ImmutableArray<OrganisationId> Dissenters { get; init; }
 
-    /// <summary>Those who are named without a position: they abstained, or had no comment.</summary>
+    /// <summary>
+    /// Those who did not sign, and gave no reasons. With <c>leadFinishes</c>, the verdict <c>abstain</c> is a no, which the
+    /// letter prints as "does not sign". Otherwise they abstained, or had no comment.
+    /// </summary>
     public ImmutableArray<OrganisationId> Abstainers { get; init; }
+
+    /// <summary>True if its lead finished the text, without a plan. The parties were then asked for a yes or a no.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LeadFinishes { get; init; }
 
     /// <summary>The parties that speak at an oral hearing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -198,6 +209,7 @@ internal sealed record SubmissionResponse(
         Supporters = Giving(it, Verdict.Sign, Verdict.SignExcept),
         Dissenters = Giving(it, Verdict.Dissent),
         Abstainers = Giving(it, Verdict.Abstain, Verdict.NoComment),
+        LeadFinishes = it.LeadFinishes,
         Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
         Tag = EntityTag.Of(it.Revision, it.IsFull ? "full" : null),
     };

@@ -46,7 +46,7 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
 /// <param name="Consultation">The consultation that it responds to.</param>
 /// <param name="Title">The title of the consultation.</param>
 /// <param name="Issuer">Its issuer.</param>
-/// <param name="Summary">A sentence that says who answered whom.</param>
+/// <param name="Summary">A sentence that says who answered whom, and which signers have a reservation.</param>
 /// <param name="Submitted">When it was submitted.</param>
 /// <param name="Centres">The organisations that signed it.</param>
 /// <param name="Url">The path of the submission.</param>

@@ -9,7 +9,7 @@ public sealed record Submission(
 
     public IReadOnlyList<string>? Dissenters { get; init; }
 
-    /// <summary>Those who abstained, or had no comment.</summary>
+    /// <summary>Those who did not sign, and gave no reasons. That can be a no.</summary>
     public IReadOnlyList<string>? Abstainers { get; init; }
 
     /// <summary>Those who speak at an oral hearing.</summary>
@@ -17,7 +17,11 @@ public sealed record Submission(
 }
 
 /// <summary>Only the verdicts <c>sign</c> and <c>sign-except</c> stand behind the text.</summary>
-public sealed record Signatory(string Centre, string Name, string Verdict, IReadOnlyList<int> Except) : ApiObject;
+public sealed record Signatory(string Centre, string Name, string Verdict, IReadOnlyList<int> Except) : ApiObject
+{
+    /// <summary>The reservation or the reasons that the letter prints, in Markdown, until they are erased.</summary>
+    public string? Text { get; init; }
+}
 
 /// <summary>The document that was sent.</summary>
 public sealed record Letter(string Name, string? MediaType, ReadOnlyMemory<byte> Content);

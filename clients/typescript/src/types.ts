@@ -259,7 +259,7 @@ export interface Submission {
   /** The ids of those who stand behind the text. */
   supporters?: string[];
   dissenters?: string[];
-  /** Those who abstained, or had no comment. */
+  /** Those who did not sign, and gave no reasons. That can be a no. */
   abstainers?: string[];
   /** Those who speak at an oral hearing. */
   speakers?: string[];
@@ -269,6 +269,8 @@ export interface Submission {
     name: string;
     verdict: Open<"sign" | "sign-except" | "dissent" | "abstain" | "no-comment">;
     except: number[];
+    /** The reservation or the reasons that the letter prints, in Markdown, until they are erased. */
+    text?: string;
   }[];
 }
 

@@ -72,6 +72,10 @@ public sealed partial record SubmittedResponse(
     /// <summary>Keys of the recovery topics.</summary>
     [Id(2)]
     public ImmutableArray<string> Topics { get; init; } = [];
+
+    /// <summary>Those of <see cref="Centres"/> that signed with a reservation, or signed only some sections.</summary>
+    [Id(3)]
+    public ImmutableArray<OrganisationId> WithReservation { get; init; } = [];
 }
 
 /// <summary>A consultation that is not closed, for feeds and calendars.</summary>

@@ -99,6 +99,13 @@ public sealed partial record NewResponse(
     /// <summary>With <see cref="LeadFinishes"/>: true to ask for verdicts in the same transaction.</summary>
     [Id(3)]
     public bool Asks { get; init; }
+
+    /// <summary>
+    /// With <see cref="Asks"/>, for programs, which cannot confirm findings: true to save a draft that is not fit to
+    /// be asked about, instead of refusing it. Nobody is asked later either while it has an unconfirmed finding.
+    /// </summary>
+    [Id(4)]
+    public bool WaitsForReview { get; init; }
 }
 
 /// <summary>The content of a section.</summary>

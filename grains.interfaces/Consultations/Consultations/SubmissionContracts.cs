@@ -164,6 +164,10 @@ public sealed partial record Signatory(
     /// <summary>True for a no that was not repeated after a correction.</summary>
     [Id(0)]
     public bool IsForEarlierDraft { get; init; }
+
+    /// <summary>Its reservation or reasons in Markdown; null if the letter prints none, or if they were erased.</summary>
+    [Id(1)]
+    public string? Statement { get; init; }
 }
 
 /// <summary>A submitted response. Public.</summary>

@@ -53,7 +53,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
         ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
         ResponseAction.Freeze => HasEffect(Response.Freeze(by, ClosedRefusal)),
-        ResponseAction.BeginSigning => HasEffect(Response.BeginSigning(by, text.Plan, ClosedRefusal, now)),
+        ResponseAction.BeginSigning => CanAsk(),
         ResponseAction.GiveVerdict =>
             Response.CannotJudge(by, by.Organisation ?? Response.Lead, text.Plan, ClosedRefusal, now) is null,
 
@@ -76,6 +76,13 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     };
 
     private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, ClosedRefusal, now) is null;
+
+    /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
+    private bool CanAsk()
+    {
+        var needsPerson = by.Person is null && Response.CannotAskUnreviewed() is not null;
+        return !needsPerson && HasEffect(Response.BeginSigning(by, text.Plan, ClosedRefusal, now));
+    }
 
     private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(by, amendment.Id, ClosedRefusal) is null;
 

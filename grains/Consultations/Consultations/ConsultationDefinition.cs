@@ -234,9 +234,11 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         if (happened.Change is ResponseSubmitted { Submission: var submission })
         {
             var signed = JournalJson.Write(happened.After.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre));
+            var reserving = happened.After.Response.Named.Where(it => it.Verdict == Verdict.SignExcept).Select(it => it.Centre);
             yield return Statement.Of($"""
-                INSERT INTO response_submission (hash, consultation, seq, at, signed)
-                VALUES ({submission.Hash.Value}, {happened.Id}, {EventPosition.OfThisEvent}, {submission.At}, {signed})
+                INSERT INTO response_submission (hash, consultation, seq, at, signed, with_reservation)
+                VALUES ({submission.Hash.Value}, {happened.Id}, {EventPosition.OfThisEvent}, {submission.At}, {signed},
+                  {JournalJson.Write(reserving)})
                 """);
         }
     }

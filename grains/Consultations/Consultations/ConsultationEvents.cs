@@ -83,6 +83,10 @@ internal sealed record ResponseBegun(
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
+
+    /// <inheritdoc cref="JointResponse.WaitsForReview"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WaitsForReview { get; init; }
 }
 
 /// <summary>A section was created or changed.</summary>

@@ -149,8 +149,11 @@ internal sealed partial class ConsultationGrain(
         Answer(command, it => it.Response.Freeze(command.By, it.NotOpenTo(command.By, Clock.Now())), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
-        Answer(command, it => it.Response.BeginSigning(command.By, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()), AppendExtras.None,
-            cancellation);
+        Answer(
+            command,
+            it => it.Response.BeginSigning(command.By, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+                .Unless(it.Response.CannotAskUnreviewed()),
+            AppendExtras.None, cancellation);
 
     public async Task<Outcome<ResponseView>> Advance(Command command, ReviewedStep review, CancellationToken cancellation)
     {

@@ -138,6 +138,14 @@ internal static class ConsultationRefusals
     public static Refusal FindingsOpen { get; } = new(
         RefusalKind.Conflict, "response.findings_open",
         "A person has to confirm possible personal data first. `…/response/findings?confirmed=false` lists it.");
+    public static Refusal FindingsInCorrection => FindingsOpen with
+    {
+        Detail = "The correction has new passages that may be personal data, and was not saved. Remove them, or let a "
+            + "person make the correction at the desk (`/desk`), which asks them to confirm each passage.",
+    };
+    public static Refusal VerdictsCannotBeHidden { get; } = new(
+        RefusalKind.Invalid, "response.verdicts_cannot_be_hidden",
+        "A lead that finishes the text has to see the verdicts. Send either `leadFinishes` or `hidesVerdicts`.");
     public static Refusal NotReady { get; } = new(
         RefusalKind.Conflict, "response.not_ready",
         "Only a `ready` response can be submitted. It becomes ready when it reaches the quorum, or as its rule decides at the end of the sign-off.");

@@ -41,12 +41,19 @@ internal sealed partial record JointResponse
     public bool HasText => Parts.Any(it => it.Bytes > 0);
 
     /// <summary>
-    /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft.
+    /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft, unless the
+    /// text <see cref="WaitsForReview"/>.
     /// </summary>
     public Decision<ConsultationEvent> AskAtOnce(Caller by, NewResponse request, DateTimeOffset now) =>
         ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed)).Then(events =>
         {
             var reviewed = With(events);
+            var canAsk = HasText && reviewed.IsTextReviewed && by.MayEditFor(Lead);
+            if (WaitsForReview && !canAsk)
+            {
+                return Decision.AlreadySo;
+            }
+
             return reviewed.BeginSigning(by, Planning.Unlimited, closedRefusal: null, now)
                 .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
         });
@@ -78,7 +85,7 @@ internal sealed partial record JointResponse
 
         if (written.Findings.Select(it => it.Id).Except(Confirmed).Except(confirmed).Any())
         {
-            return ConsultationRefusals.FindingsOpen;
+            return ConsultationRefusals.FindingsInCorrection;
         }
 
         Decision<ConsultationEvent> correction = Advanced(events);

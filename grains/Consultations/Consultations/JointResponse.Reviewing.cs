@@ -7,8 +7,14 @@ namespace NetworkBackend.Consultations;
 /// <summary>The review for personal data before centres sign, because afterwards a correction takes new signatures.</summary>
 internal sealed partial record JointResponse
 {
+    /// <summary>True if no party is asked to read the draft, or to sign it while it has an unconfirmed finding.</summary>
+    public bool WaitsForReview { get; init; }
+
     /// <summary>Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.</summary>
     private bool IsTextReviewed => Parts.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
+
+    /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
+    public Refusal? CannotAskUnreviewed() => WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
 
     /// <summary>
     /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.

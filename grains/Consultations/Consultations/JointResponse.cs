@@ -121,6 +121,7 @@ internal sealed partial record JointResponse
         ResponseBegun begun = new(request.Lead, centres, request.Language, quorum, request.HidesVerdicts, now, isLate)
         {
             LeadFinishes = request.LeadFinishes,
+            WaitsForReview = request.WaitsForReview,
         };
         return ImmutableArray.Create(
             [.. TakeOverAndReplan(by, consultation, rule), begun, .. FirstVersions(sections, centres)]);
@@ -226,6 +227,7 @@ internal sealed partial record JointResponse
             DraftingSince = it.At,
             LeftToOperator = it.LeftToOperator,
             LeadFinishes = it.LeadFinishes,
+            WaitsForReview = it.WaitsForReview,
         },
         SectionWritten it => this with
         {
@@ -372,6 +374,7 @@ internal sealed partial record JointResponse
     private static Refusal? Check(NewResponse request, ImmutableArray<OrganisationId> centres) => request.Quorum switch
     {
         _ when !Languages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
+        _ when request is { LeadFinishes: true, HidesVerdicts: true } => ConsultationRefusals.VerdictsCannotBeHidden,
         { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,
         { MustSign: var required } when !required.All(centres.Contains) => ConsultationRefusals.MustSignNotThere,
         { IfMissed: IfMissed.None } => ConsultationRefusals.NoIfMissed,

@@ -71,7 +71,8 @@ internal static class ResponseTasks
         var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
         if (party != response.Lead)
         {
-            var isWanted = isDraft && now <= text.Plan.CommentStop && response.Unanswered.Contains(party);
+            var isShared = isDraft && !response.WaitsForReview;
+            var isWanted = isShared && now <= text.Plan.CommentStop && response.Unanswered.Contains(party);
             return isWanted ? new(WaitingTypes.Reading, text.Milestones.CommentStop, By: response.Lead) : null;
         }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
+using NetworkBackend.Members;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports;
 using NetworkBackend.Shared.Journals;
@@ -88,6 +89,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         var (it, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
         var facts = it.Facts;
         var words = await texts.Bodies([.. it.Texts()], cancellation);
+        var statements = await PrintedStatements(of, cancellation);
         var names = it.Names.ToDictionary(one => one.Id, one => one.Name);
         return new(
             Consultation: id,
@@ -118,6 +120,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             new(given.Centre, names[given.Centre], given.Verdict, given.At, given.Except)
             {
                 IsForEarlierDraft = !of.Response.LapsedOn(given).IsEmpty,
+                Statement = statements.GetValueOrDefault(given.Centre),
             };
     }
 
@@ -127,6 +130,17 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         response.HasQuorum,
         response.PreviewDigest,
         response.IsLeadSender);
+
+    /// <summary>An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.</summary>
+    private async Task<Dictionary<OrganisationId, string>> PrintedStatements(Consultation text, CancellationToken cancellation)
+    {
+        var printed = text.Response.Named
+            .Where(it => it.TextHash is not null)
+            .Where(it => it.IsReservation || !text.IsOpEd)
+            .ToDictionary(it => it.Centre, it => it.TextHash!);
+        var bodies = await texts.Bodies([.. printed.Values.Distinct()], cancellation);
+        return printed.Where(it => bodies[it.Value].Length > 0).ToDictionary(it => it.Key, it => bodies[it.Value]);
+    }
 
     private async Task<int> Characters(JointResponse response, CancellationToken cancellation)
     {

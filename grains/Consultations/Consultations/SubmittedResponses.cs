@@ -42,7 +42,8 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
         where.When("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
         ConsultationLabels.Select(selection, where);
         return where.Of($"""
-            SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed, c.changed AS changed
+            SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed, c.changed AS changed,
+              s.with_reservation AS with_reservation
             FROM response_submission s JOIN consultation_row c ON c.id = s.consultation
             WHERE {where} ORDER BY s.at DESC, s.consultation DESC LIMIT {where.Value(AtOnce)}
             """);
@@ -58,6 +59,7 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
             Kind = profile.Kind,
             Network = profile.Network,
             Topics = profile.Topics,
+            WithReservation = JournalJson.Read<ImmutableArray<OrganisationId>>(row.Text("with_reservation")),
         };
     }
 }

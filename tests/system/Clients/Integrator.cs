@@ -17,6 +17,8 @@ internal sealed class Integrator : IAsyncDisposable
 
     public string Folder { get; } = Databases.Folder();
 
+    public Server Server => _server;
+
     /// <summary>Begins with what is written in a language.</summary>
     public static async Task<Integrator> With(string language)
     {
@@ -34,8 +36,8 @@ internal sealed class Integrator : IAsyncDisposable
     }
 
     /// <summary>Runs what was made with the address of the network and the operator's key, and gives the lines that it prints.</summary>
-    public async Task<string[]> Try(string program, string made) =>
-        (await Run(program, made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey)).TrimEnd('\n').Split('\n');
+    public async Task<string[]> Try(string program, string made, params string[] more) =>
+        (await Run(program, [made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey, .. more])).TrimEnd('\n').Split('\n');
 
     /// <summary>Runs the command of docs/api/clients.md that begins with this.</summary>
     public Task<string> Follow(string command) =>

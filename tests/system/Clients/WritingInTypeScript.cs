@@ -1,3 +1,7 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Start;
+
 namespace NetworkBackend.Tests.Clients;
 
 [Trait("Size", "long")]
@@ -27,6 +31,46 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) :
         await compiled.By.Run("node", "node_modules/@hey-api/openapi-ts/bin/run.js", "--silent");
         await compiled.By.Run("node", "node_modules/typescript/bin/tsc", "--exactOptionalPropertyTypes", "false");
         Assert.Equal(["uploaded: En prikk"], await compiled.By.Try("node", "picture.js"));
+    }
+
+    /// <summary>It has its own server, because the tour counts what the feeds have.</summary>
+    [ClientFact(Generators.TypeScript)]
+    public async Task a_generated_client_leads_a_response_while_one_party_answers_at_the_desk()
+    {
+        await using var program = await Integrator.With(Generators.TypeScript);
+        var script = Path.Combine(compiled.By.Folder, "response.js");
+        using var leader = await SignInAsLeader(program.Server, "bikuben");
+
+        var id = Assert.Single(await program.Try("node", script, "ask"));
+        await SayYesTo("Vi støtter forslaget.");
+        Assert.Equal(["asked again: sagatun, bikuben", "can submit: false"], await program.Try("node", script, "correct", id));
+        await SayYesTo("Vi støtter forslagene.");
+
+        Assert.Equal(
+            ["kbt: sign", "sagatun: sign-except Fristen er for kort.", "bikuben: sign"],
+            await program.Try("node", script, "submit", id));
+
+        async Task SayYesTo(string text)
+        {
+            await leader.Open($"/desk/bikuben/svar/{id}");
+            Assert.Contains(text, leader.Text, StringComparison.Ordinal);
+            await leader.Press("Gi svar", ("svar", "Sign"));
+        }
+    }
+
+    private static async Task<Visitor> SignInAsLeader(Server server, string organisation)
+    {
+        const string role = "leader";
+        using HttpClient http = new() { BaseAddress = server.Address };
+        Client operators = new(http, server.OperatorKey);
+        var person = (await operators.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
+        (await operators.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).IsStatus(200);
+        var link = await operators.Post("/v1/keys", new { label = "Kari", organisation, role, person, purpose = "sign-in-link" });
+
+        Visitor leader = new(server.Address);
+        await leader.Open($"/logg-inn?kode={link.Text("key")}");
+        await leader.Press("Logg inn");
+        return leader;
     }
 
     /// <summary>The types that openapi-typescript makes, and all that uses them, compiled as strictly as can be.</summary>

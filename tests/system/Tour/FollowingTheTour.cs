@@ -39,7 +39,7 @@ public class FollowingTheTour
 
         Assert.True(pages.Length >= 6);
         List<string> differences = [];
-        foreach (var page in pages)
+        foreach (var page in pages.Append("tests/system/Tour/planned-response.md"))
         {
             differences.Add(await Differences(server, page));
         }

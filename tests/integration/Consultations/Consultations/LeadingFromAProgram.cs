@@ -1,0 +1,149 @@
+using System.Text.Json;
+using NetworkBackend.Api.Consultations;
+using NetworkBackend.Consultations;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Consultations;
+
+/// <summary>A program leads one text with one deadline and one question.</summary>
+[Collection("gateway")]
+public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
+{
+    private const string Draft = "Vi støtter forslaget.";
+
+    private string leadId = "";
+    private string partyId = "";
+    private string consultation = "";
+    private Client lead = null!;
+    private Client party = null!;
+
+    private string Response => $"{consultation}/response";
+
+    public async Task InitializeAsync()
+    {
+        leadId = await gateway.Centre();
+        partyId = await gateway.Centre();
+        lead = await gateway.KeyFor(leadId, "leader");
+        party = await gateway.KeyFor(partyId, "leader");
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public void every_action_has_an_operation() =>
+        Assert.All(Enum.GetValues<ResponseAction>(), it => Assert.NotEmpty(ResponseOperations.For(it)));
+
+    [Fact]
+    public async Task one_request_opens_and_asks_and_each_caller_reads_its_own_operations()
+    {
+        var begun = (await Begin(Draft)).IsStatus(201);
+
+        Assert.Equal("signing", begun.Text("state"));
+        Assert.Equal("open", (await lead.Get(consultation)).Text("state"));
+        Assert.Equal(["response.signature"], await TasksOfParty());
+        Assert.Contains("putSection", Allowed(begun));
+        Assert.DoesNotContain("submitResponse", Allowed(begun));
+        Assert.Equal(["writeComment", "proposeAmendment", "putVerdict", "leaveResponse"], Allowed(await party.Get(Response)));
+
+        var onlyReads = await gateway.KeyFor(leadId, "leader", "responses.read");
+        Assert.Empty(Allowed(await onlyReads.Get(Response)));
+        Assert.Contains("submitResponse", Allowed(await Answer(lead, leadId, "sign")));
+    }
+
+    [Fact]
+    public async Task hidden_verdicts_are_refused_and_nothing_is_opened()
+    {
+        (await Begin(Draft, hidesVerdicts: true)).IsProblem(422, "response.verdicts_cannot_be_hidden");
+
+        Assert.Equal("discovered", (await lead.Get(consultation)).Text("state"));
+    }
+
+    [Theory]
+    [InlineData("Ring oss på 22 33 44 55."), InlineData("Skriv til kari@example.org.")]
+    public async Task a_draft_with_findings_asks_nobody_until_a_person_confirms_and_the_lead_asks(string text)
+    {
+        var begun = (await Begin(text)).IsStatus(201);
+        Assert.Equal("drafting", begun.Text("state"));
+        Assert.DoesNotContain("beginSigning", Allowed(begun));
+        (await lead.Post($"{Response}/signing", null)).IsProblem(409, "response.findings_open");
+
+        var finding = Assert.Single((await lead.Get($"{Response}/findings")).Items).GetProperty("id");
+        var person = await gateway.PersonFor(leadId, "editor");
+        (await person.Post($"{Response}/findings/{finding}/confirm", null)).IsStatus(200);
+        Assert.Empty(await TasksOfParty());
+        Assert.Contains("beginSigning", Allowed(await lead.Get(Response)));
+
+        (await lead.Post($"{Response}/signing", null)).IsStatus(200);
+        Assert.Equal(["response.signature"], await TasksOfParty());
+    }
+
+    [Fact]
+    public async Task a_correction_with_a_new_finding_is_refused_and_the_error_names_the_desk()
+    {
+        await Begin(Draft);
+        var section = $"{Response}/sections/1";
+        var before = await lead.Get(section);
+
+        var refused = await lead.Put(section, new { title = "Svar", text = "Ring 22 33 44 55." }, ("If-Match", before.Header("ETag")!));
+
+        refused.IsProblem(409, "response.findings_open");
+        Assert.Contains("at the desk", refused.Text("detail"), StringComparison.Ordinal);
+        Assert.Equal(before.Text("hash"), (await lead.Get(section)).Text("hash"));
+    }
+
+    [Theory]
+    [InlineData("response", "sign-except", new int[0], true)]
+    [InlineData("response", "sign-except", new[] { 2 }, true)]
+    [InlineData("response", "dissent", new int[0], true)]
+    [InlineData("op-ed", "sign-except", new int[0], true)]
+    [InlineData("op-ed", "sign-except", new[] { 2 }, false)]
+    [InlineData("op-ed", "dissent", new int[0], false)]
+    public async Task public_json_has_the_statements_of_the_letter_until_they_are_erased(
+        string kind, string verdict, int[] except, bool isPrinted)
+    {
+        const string statement = "Fristen er for kort";
+        await Begin(Draft, kind);
+        await Answer(lead, leadId, "sign");
+        await Answer(party, partyId, verdict, statement, except);
+        (await lead.Post($"{Response}/submit", new { channel = "post", format = "html" })).IsStatus(201);
+
+        Assert.Equal(isPrinted, await Shows($"{consultation}/submission/file", statement));
+        Assert.Equal(isPrinted, await Shows($"{consultation}/submission", statement));
+        foreach (var path in new[] { "/v1/responses", "/feeds/responses.rss", "/feeds/responses.atom", "/feeds/responses.json" })
+        {
+            var list = $"{path}?centre={leadId}&kind={kind}";
+            Assert.Equal(verdict == "sign-except", await Shows(list, "(med forbehold) har"));
+            Assert.False(await Shows(list, statement));
+        }
+
+        (await lead.Post($"{Response}/redactions", new { part = "verdict", centre = partyId, reason = "Et navn" })).IsStatus(200);
+        Assert.False(await Shows($"{consultation}/submission", "\"text\""));
+    }
+
+    private async Task<Reply> Begin(string text, string kind = "response", bool hidesVerdicts = false)
+    {
+        var registered = await lead.Post(
+            "/v1/consultations", new { owner = leadId, kind, title = "Ny lov", issuer = "Departementet", deadline = "2099-03-01T23:59" });
+        consultation = registered.IsStatus(201).Header("Location")!;
+        var sections = new[] { new { title = "Svar", text }, new { title = "Til slutt", text = "Takk." } };
+        return await lead.Post(Response, new { lead = leadId, centres = new[] { partyId }, leadFinishes = true, hidesVerdicts, sections });
+    }
+
+    private async Task<Reply> Answer(Client leader, string centre, string verdict, string? text = null, params int[] except)
+    {
+        var sections = (await leader.Get(Response)).Json.GetProperty("sections").EnumerateArray();
+        var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
+        return (await leader.Put($"{Response}/verdicts/{centre}", new { verdict, text, except, read })).IsStatus(200);
+    }
+
+    private async Task<IEnumerable<string>> TasksOfParty()
+    {
+        var tasks = (await party.Get($"/v1/centres/{partyId}/waiting")).Items;
+        return tasks.Select(it => $"{it.GetProperty("type")}").Where(it => it.StartsWith("response.", StringComparison.Ordinal));
+    }
+
+    private async Task<bool> Shows(string path, string words) =>
+        (await gateway.Public.Http.GetStringAsync(path)).Contains(words, StringComparison.Ordinal);
+
+    private static string[] Allowed(Reply response) => response.Json.GetProperty("allowedOperations").Deserialize<string[]>()!;
+}
