@@ -42,37 +42,37 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
         Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation)
     {
-        for (var attempts = 5; ; attempts--)
+        var outcome = await OptimisticWrite.Retry(async () =>
         {
-            var it = Journal.Durable.State;
-            var open = it.Response.CannotDecide(command.By, id, it.NotOpenTo(command.By, Clock.Now())) is null
-                ? it.Response.OpenAmendments.First(one => one.Id == id) : null;
-            var carried = open is null ? null : await discussion.Carry(Id, open, it.Response.Sections[open.Section - 1], cancellation);
-            if (carried is { Collision: not null } or { Refusal: not null })
-            {
-                return carried.Refusal ?? ConsultationRefusals.AmendmentConflict;
-            }
+            var accepted = await MergeAndAccept(command, id, version, confirmed, cancellation);
+            return accepted.OutdatedIf(ConsultationRefusals.WrittenMeanwhile);
+        });
+        return await Shown(outcome, _ => id, cancellation);
+    }
 
-            if (version is not null && carried is not null && carried.Version != version)
-            {
-                return ConsultationRefusals.ChangedSinceRead($"{open!.Section}");
-            }
-
-            var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;
-            var outcome = await Record(
-                command,
-                state => state.Response.Accept(
-                    command.By, id, carried?.Version ?? 0, written, state.NotOpenTo(command.By, Clock.Now()),
-                    confirmed),
-                carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
-                cancellation);
-            if (outcome.Succeeded || outcome.Refusal.Code != ConsultationRefusals.WrittenMeanwhile.Code || attempts == 1)
-            {
-                return await Shown(outcome, _ => id, cancellation);
-            }
-
-            // An edit since the check is durable by now. Repeat the merge on top of it.
+    private async Task<Outcome<Versioned<Consultation>>> MergeAndAccept(
+        Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation)
+    {
+        var before = Journal.Durable.State;
+        var mayDecide = before.Response.CannotDecide(command.By, id, before.NotOpenTo(command.By, Clock.Now())) is null;
+        var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
+        var carried = open is null ? null : await discussion.Carry(Id, open, before.Response.Sections[open.Section - 1], cancellation);
+        if (carried is { Collision: not null } or { Refusal: not null })
+        {
+            return carried.Refusal ?? ConsultationRefusals.AmendmentConflict;
         }
+
+        if (version is not null && carried is not null && carried.Version != version)
+        {
+            return ConsultationRefusals.ChangedSinceRead($"{open!.Section}");
+        }
+
+        var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;
+        return await Record(
+            command,
+            it => it.Response.Accept(command.By, id, carried?.Version ?? 0, written, it.NotOpenTo(command.By, Clock.Now()), confirmed),
+            carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
+            cancellation);
     }
 
     public async Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation)
