@@ -9,7 +9,7 @@ internal static class FeedApiRules
         """
         When an entry leaves the feed, the URL of an archive that had it returns `410 feed.archive_cleared`, and the
         feed links to a new archive without it. If only an earlier revision is erased, the archive loses that text and
-        keeps its URL.
+        keeps its URL. The same happens when an imported or mirrored update is revised; a newer document then has the entry.
         """);
 
     public static ApiRule Documents => new(

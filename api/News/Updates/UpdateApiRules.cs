@@ -59,6 +59,11 @@ internal static class UpdateApiRules
         owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
         """);
 
+    public static ApiRule History => new([UpdateOperations.ListRevisions, UpdateOperations.GetRevision], """
+        If a source, the WordPress import or a mirror brought the update, only its current revision is public. Staff of
+        the owner and of invited organisations also read the earlier ones. Others get `404 update.no_revision` for them.
+        """);
+
     public static ApiRule Redaction => new([UpdateOperations.RedactUpdate], """
         - You cannot redact an earlier revision's text while the current revision has the identical text
           (`409 update.text_still_stands`). Edit the update first, or redact the current revision.

@@ -64,6 +64,10 @@ public sealed partial record IncomingItem(
     /// <summary>The sound and films of a new update.</summary>
     [Id(0)]
     public ImmutableArray<MediaLink> Media { get; init; } = [];
+
+    /// <summary>When its source was first read at its present address; null if the source has never moved.</summary>
+    [Id(1)]
+    public DateTimeOffset? SourceMoved { get; init; }
 }
 
 /// <summary>What identifies a post on its own website.</summary>

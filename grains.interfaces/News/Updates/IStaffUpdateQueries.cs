@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Sources;
 
 namespace NetworkBackend.Updates;
 
@@ -26,10 +27,15 @@ public enum UpdateStatus
 /// <summary>Selects updates of a centre. Null matches any.</summary>
 /// <param name="Centre">The centre that owns the update, or co-publishes it.</param>
 /// <param name="Status">With this status.</param>
-/// <param name="Words">With these words in its title or text, in any form of the words, or with their beginning.</param>
+/// <param name="Words">With these words, in any form or as beginnings of words. The owner also finds them in earlier versions.</param>
 /// <param name="Update">Only this update.</param>
 [GenerateSerializer, Immutable, Alias("staff-update-filter")]
-public sealed partial record StaffUpdateFilter(OrganisationId Centre, UpdateStatus? Status, string? Words, UpdateId? Update);
+public sealed partial record StaffUpdateFilter(OrganisationId Centre, UpdateStatus? Status, string? Words, UpdateId? Update)
+{
+    /// <summary>Only updates from this source, which may have been removed.</summary>
+    [Id(0)]
+    public SourceId? Source { get; init; }
+}
 
 /// <summary>An update in the list for staff.</summary>
 /// <param name="Id">The update.</param>
@@ -42,7 +48,12 @@ public sealed partial record StaffUpdateFilter(OrganisationId Centre, UpdateStat
 /// <param name="EnglishTitle">The title of its English text; null if it has none.</param>
 [GenerateSerializer, Immutable, Alias("staff-update")]
 public sealed partial record StaffUpdate(
-    UpdateId Id, UpdateStatus Status, OrganisationId Owner, string? Title, string? Writer, DateTimeOffset At, UpdateCursor Place, string? EnglishTitle = null);
+    UpdateId Id, UpdateStatus Status, OrganisationId Owner, string? Title, string? Writer, DateTimeOffset At, UpdateCursor Place, string? EnglishTitle = null)
+{
+    /// <summary>True if only an earlier version has the words that were searched for.</summary>
+    [Id(0)]
+    public bool MatchesOnlyEarlier { get; init; }
+}
 
 /// <summary>Lists and searches a centre's own updates, also drafts and deleted ones. Stateless; any key works.</summary>
 [Alias("staff-update-queries"), GrainKey('q', "staff-updates")]

@@ -32,7 +32,10 @@ public interface IUpdateGrain : ITells, IActsWhenDue
     /// <summary>Returns what the caller may see of the update; <c>update.not_found</c> if it does not exist or the caller may see nothing.</summary>
     [Alias("get")] Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation);
 
-    /// <summary>Returns revisions after a cursor, oldest first, at most <paramref name="limit"/>. For callers who may see the update.</summary>
+    /// <summary>
+    /// Returns revisions after a cursor, oldest first, at most <paramref name="limit"/>. For callers who may see the update. Of an imported or mirrored one,
+    /// the public gets only the current revision.
+    /// </summary>
     [Alias("revisions")] Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(Caller by, int after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns one revision in full, or <c>update.no_revision</c>.</summary>

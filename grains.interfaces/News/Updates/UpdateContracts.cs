@@ -110,6 +110,10 @@ public sealed partial record UpdateView(
     /// <summary>True if a program mirrors it. Only for staff, and false in lists.</summary>
     [Id(20)]
     public bool IsMirrored { get; init; }
+
+    /// <summary>True if only staff can read its earlier revisions, because it was imported or is mirrored. For staff.</summary>
+    [Id(21)]
+    public bool HasPrivateHistory { get; init; }
 }
 
 /// <summary>An update in a list, with summaries instead of full texts.</summary>

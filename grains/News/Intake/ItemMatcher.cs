@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Members;
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Sources.Recognising;
 using NetworkBackend.Updates;
 
@@ -40,6 +41,7 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         found ??= await ByWords(centre, item, updates, cancellation) ?? await Alike(centre, item, at, cancellation);
+        found ??= await BeforeMove(centre, item, at, updates, cancellation);
         return new(found, [.. item.Keys.Concat(isOnPage ? [page!] : []).Where(it => !updates.ContainsKey(it)).Distinct()], !updates.ContainsKey(item.Keys[0]));
     }
 
@@ -123,6 +125,37 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// A website that moves can give its posts new ids and URLs, so these do not prove that an old post is another one. The comparison with the last poll
+    /// (<see cref="ReadItems.Renamed"/>) misses posts that arrive later, or after a wrong address.
+    /// </summary>
+    private async Task<UpdateId?> BeforeMove(
+        OrganisationId centre, IncomingItem item, DateTimeOffset at, ImmutableDictionary<string, UpdateId> updates, CancellationToken cancellation)
+    {
+        if (item.SourceMoved is not { } moved)
+        {
+            return null;
+        }
+
+        // Long after the move, an item without a date is more likely next week's invitation.
+        var isNew = item.Published is null ? at > moved + DuplicateRules.Near : at > moved;
+        if (isNew)
+        {
+            return null;
+        }
+
+        var hash = WrittenText.Hash(item.Text.Title, item.Text.Body);
+        var text = KnownItems.Saying(item.Text.Title, item.Text.Body);
+        var withSameWords = updates.Where(it => Is(it.Key, KeyNames.Text)).Select(it => it.Value).ToHashSet();
+        var matches =
+            from old in await known.ImportedBefore(centre, moved, item.Published, cancellation)
+            let isAlike = old.IsErased ? withSameWords.Contains(old.Item.Update) : DuplicateRules.SayTheSame(text, old.Item.Saying)
+            where old.Hash == hash || isAlike
+            orderby old.Hash == hash descending, (old.Item.Dated - at).Duration()
+            select old.Item;
+        return matches.FirstOrDefault()?.Update;
     }
 
     private static bool Is(string key, string kind) => key.StartsWith(kind, StringComparison.Ordinal);

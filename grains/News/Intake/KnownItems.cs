@@ -38,6 +38,9 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     /// <summary>The maximum number of updates to compare, newest first. No centre publishes as many in a month.</summary>
     private const long MostCandidates = 500;
 
+    /// <summary>The same for texts, of which an update has a few.</summary>
+    private const long MostTexts = 4 * MostCandidates;
+
     /// <summary>A title and text in the form used for comparisons.</summary>
     public static NewsText Saying(string title, string body) =>
         new(title, WrittenText.Plain(body) is var text && string.IsNullOrWhiteSpace(text) ? title : text);
@@ -97,6 +100,27 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         ORDER BY l.dated DESC LIMIT {MostCandidates}
         """,
         row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl), cancellation);
+
+    /// <summary>
+    /// Every text, also erased ones, of the updates that were imported before a time. Published ones must be dated within a day of
+    /// <paramref name="published"/>, if that is known. Drafts lack the original date, and what staff have removed must stay away whatever its date.
+    /// </summary>
+    public Task<ImmutableArray<(KnownItem Item, string Hash, bool IsErased)>> ImportedBefore(
+        OrganisationId centre, DateTimeOffset time, DateTimeOffset? published, CancellationToken cancellation)
+    {
+        var from = published?.AddDays(-1) ?? DateTimeOffset.UnixEpoch;
+        var to = published?.AddDays(1) ?? time;
+        return readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body, c.hash AS hash,
+              c.redacted AS redacted
+            FROM update_row u JOIN content c ON c.stream = 'update/u:' || u.id AND (c.redacted OR c.title <> '')
+            WHERE u.owner = {centre.Value} AND u.created < {time} AND (u.state <> 'published' OR c.redacted OR (u.dated > {from} AND u.dated < {to}))
+              AND EXISTS (SELECT 1 FROM imported_key k WHERE k.centre = u.owner AND k.update_id = u.id)
+            ORDER BY c.redacted DESC, u.dated DESC LIMIT {MostTexts}
+            """,
+            row => (Read(row), row.Text("hash"), row.Bool("redacted")), cancellation);
+    }
 
     /// <summary>All keys of an update.</summary>
     public Task<ImmutableArray<string>> Keys(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>

@@ -27,6 +27,9 @@ internal sealed record PollRecord
     /// <summary>The URL that was polled. Validators and digest are valid for that one only.</summary>
     public string? Address { get; init; }
 
+    /// <summary>When that URL was first read, if the source was read at another one before.</summary>
+    public DateTimeOffset? Moved { get; init; }
+
     public string? Format { get; init; }
     public FeedRhythm Rhythm { get; init; } = FeedRhythm.None;
     public long ItemsSeen { get; init; }

@@ -207,7 +207,7 @@ internal sealed partial class SourceGrain(
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.Items.Length);
         foreach (var item in await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures))
         {
-            outcomes.Add((item, await intake.Take(item, CancellationToken.None)));
+            outcomes.Add((item, await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None)));
         }
 
         await intake.LookForTwins(CancellationToken.None);

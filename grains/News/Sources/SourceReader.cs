@@ -79,10 +79,11 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var offer = Offer(content, null);
         var digest = Convert.ToHexStringLower(SHA256.HashData(content.Body.Span));
+        var hasMoved = before.Address is not null && before.Address != settings.Address;
         var after = before with
         {
             Attempted = now, Succeeded = now, Error = null, Failures = 0, ETag = content.ETag, LastModified = content.LastModified, Digest = digest,
-            Address = settings.Address,
+            Address = settings.Address, Moved = hasMoved ? now : before.Moved,
         };
         if (digest == before.Digest)
         {

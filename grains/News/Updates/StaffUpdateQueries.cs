@@ -27,6 +27,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
 
     private const string Byline = "content c WHERE c.stream = 'update/u:' || u.id AND c.hash = u.attached";
 
+    /// <summary>
+    /// All texts, captions and bylines that the update has had, for its owner alone, who can erase them. Reasons, comments and URLs have no title. An
+    /// announcement's earlier texts are erased at its source.
+    /// </summary>
+    private const string AllVersions = $"""
+        content c WHERE c.stream = 'update/u:' || u.id AND NOT c.redacted AND u.owner = @p0 AND u.announced_text IS NULL
+          AND (c.title <> '' OR c.body LIKE '{GalleryTexts.Pattern}' OR c.body LIKE '{Attachments.Pattern}')
+        """;
+
     public async Task<ImmutableArray<StaffUpdate>> List(
         Caller by, StaffUpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
     {
@@ -37,7 +46,10 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
 
     private static Statement Query(StaffUpdateFilter filter, ImmutableArray<SearchCriterion> wanted, UpdateCursor? before, int limit)
     {
-        Conditions where = new(("l.kind = 'desk' AND u.id = l.update_id AND l.value =", filter.Centre.Value), ("u.id =", filter.Update?.Value));
+        Conditions where = new(
+            ("l.kind = 'desk' AND u.id = l.update_id AND l.value =", filter.Centre.Value),
+            ("u.id =", filter.Update?.Value),
+            ("u.imported_from =", filter.Source?.Value));
         where.Add(Conditions.Residual(filter.Status switch
         {
             UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
@@ -55,11 +67,13 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             where.Add(wanted.IsEmpty ? Conditions.Residual("u.announced_text IS NULL OR u.state = 'deleted'") : null);
         }
 
+        var matchesCurrent = "TRUE";
         if (!wanted.IsEmpty)
         {
             var fits = string.Join(" AND ", wanted.Select(it => Fits(InAnyForm(it))));
             var places = new[] { Texts, Captions, Byline }.Select(it => $"EXISTS (SELECT 1 FROM {it} AND {fits})");
-            where.Add($"({string.Join(" OR ", places)})");
+            matchesCurrent = $"({string.Join(" OR ", places)})";
+            where.Add($"({matchesCurrent} OR EXISTS (SELECT 1 FROM {AllVersions} AND {fits}))");
         }
 
         where.When("(l.dated, l.update_id) <", before?.Dated, before?.Id.Value);
@@ -68,7 +82,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             $"""
             SELECT u.id AS id, u.state AS state, u.owner AS owner, u.dated AS dated, u.created AS created, u.published AS published, u.withdrawn AS withdrawn,
               u.publish_at AS publish_at, e.at AS erased, p.name AS writer, (SELECT c.title FROM {Texts} ORDER BY v.place LIMIT 1) AS title,
-              (SELECT c.title FROM {Texts} AND v.language = 'en') AS english_title
+              (SELECT c.title FROM {Texts} AND v.language = 'en') AS english_title, {matchesCurrent} AS matches_current
             FROM (SELECT u.* FROM update_label l CROSS JOIN update_row u WHERE {where}
               ORDER BY l.dated DESC, l.update_id DESC LIMIT {where.Value((long)limit)}) u
             LEFT JOIN due e ON u.state = 'deleted' AND e.stream = 'update/u:' || u.id
@@ -111,6 +125,9 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         };
         return new(
             id, status, new(row.Text("owner")), row.TextOrNull("title"), row.TextOrNull("writer"), at ?? dated, new(dated, id),
-            row.TextOrNull("english_title"));
+            row.TextOrNull("english_title"))
+        {
+            MatchesOnlyEarlier = !row.Bool("matches_current"),
+        };
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial record Update
     /// <summary>Null unless it is mirrored.</summary>
     public ExternalOrigin? External { get; init; }
 
-    /// <summary>The hashes of the source's URL and the external ids that it had before it was taken over.</summary>
+    /// <summary>The hashes of the URLs and the external ids that it had before it was corrected or taken over.</summary>
     public ImmutableArray<string> FormerOrigins { get; init; } = [];
 
     /// <summary>True if no program can mirror a post into it.</summary>
@@ -27,6 +27,16 @@ internal sealed partial record Update
 
     [JsonIgnore]
     public bool IsWithdrawnForGood => State == UpdateState.Withdrawn && IsLocked;
+
+    /// <summary>
+    /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website shows no history, so whoever removes a
+    /// name there expects it to be gone.
+    /// </summary>
+    [JsonIgnore]
+    public bool HasPrivateHistory => FirstPublished is not null || External is not null;
+
+    /// <summary>The oldest revision that a caller who sees the update may read.</summary>
+    public int OldestRevisionFor(Caller by) => HasPrivateHistory && !Concerns(by) ? Revision : 1;
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
     public static Refusal? CheckMirroring(Caller by, OrganisationId owner) =>

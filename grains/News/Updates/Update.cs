@@ -271,7 +271,11 @@ internal sealed partial record Update
     public Decision<UpdateEvent> Import(ImportedNews news, ImportedFrom from, ContentHashes said, DateTimeOffset now)
     {
         var published = news.Published ?? now;
-        var successor = from.Source == Imported?.Source ? null : from;
+        var isOtherSource = from.Source != Imported?.Source;
+
+        // A URL is often made from the title, so it can have the name that the correction removes.
+        var hasNewLink = from.LinkHash is not null && from.LinkHash != Imported?.LinkHash;
+        var newOrigin = isOtherSource || hasNewLink ? from : null;
         return State switch
         {
             UpdateState.Unknown when news.IsHeld => new UpdateDrafted(news.Owner, said, published, now, Imported: from),
@@ -279,10 +283,10 @@ internal sealed partial record Update
                 ImmutableArray.Create<UpdateEvent>(new UpdateDrafted(news.Owner, said, published, now, Imported: from), new UpdatePublished(published)),
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
             _ when Readable.IsEmpty => Decision.AlreadySo,
-            _ when Imported is null || (successor is not null && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
+            _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
             _ when from.Said == Imported.Said || !Said.Texts.SequenceEqual([Imported.Said]) || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
-            UpdateState.Published => new UpdateRevised(Revision + 1, Said with { Texts = said.Texts }, now, AtSource: true, successor),
-            _ => new UpdateEdited(Said with { Texts = said.Texts }, AtSource: true, successor),
+            UpdateState.Published => new UpdateRevised(Revision + 1, Said with { Texts = said.Texts }, now, AtSource: true, newOrigin),
+            _ => new UpdateEdited(Said with { Texts = said.Texts }, AtSource: true, newOrigin),
         };
     }
 
@@ -379,9 +383,9 @@ internal sealed partial record Update
             FirstPublished = it.FirstPublished, Source = it.Source, Imported = it.Imported, HadFiles = !it.Said.AllFiles.IsEmpty,
             IsOfMember = it.OfMember is true },
         UpdateEdited it =>
-            Saying(it.Said, it.Kind) with { Imported = it.Imported ?? SaidAtSource(it.AtSource, it.Said) },
+            Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)),
         UpdateRevised it =>
-            Saying(it.Said, it.Kind) with { Revision = it.Revision, Revised = it.At, Imported = it.Imported ?? SaidAtSource(it.AtSource, it.Said) },
+            Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)) with { Revision = it.Revision, Revised = it.At },
         CentresInvited it => this with
         {
             State = State == UpdateState.Draft ? UpdateState.Inviting : State,
@@ -418,6 +422,10 @@ internal sealed partial record Update
     };
 
     public Update With(ImmutableArray<UpdateEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+
+    /// <summary>Remembers a replaced URL, so that it is erased with the earlier texts.</summary>
+    private Update WithOrigin(ImportedFrom? origin) =>
+        this with { Imported = origin, FormerOrigins = AndFormerOrigins(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash) };
 
     private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) => isIt && Imported is not null ? Imported with { Said = said.Texts[0] } : Imported;
 

@@ -29,7 +29,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
 
-    public int SnapshotForm => 7;
+    public int SnapshotForm => 8;
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 

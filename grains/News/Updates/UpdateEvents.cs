@@ -119,7 +119,7 @@ internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash 
 /// <summary>The content was changed before publication, within the first revision.</summary>
 /// <param name="Said">The new content.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">The new origin, if another source has replaced the previous one.</param>
+/// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent
 {
@@ -132,7 +132,7 @@ internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, I
 /// <param name="Said">The new content.</param>
 /// <param name="At">The time of the event.</param>
 /// <param name="AtSource">True if the change was imported.</param>
-/// <param name="Imported">The new origin, if another source has replaced the previous one.</param>
+/// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateRevised(
     int Revision, ContentHashes Said, DateTimeOffset At, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent

@@ -12,8 +12,10 @@ internal sealed class UpdateExport(
         range, it => it is { State: UpdateState.Published, IsForMembers: false },
         async it =>
         {
+            // Anybody can ask for an export at an earlier position.
+            var isSuperseded = it.Then.Revision < it.Now.OldestRevisionFor(Caller.Public);
             var view = await UpdateViews.Of(
-                new(it.Id), new(it.Then, it.Version), Caller.Public, it.Stream, new(store), cancellation);
+                new(it.Id), new(isSuperseded ? it.Now : it.Then, it.Version), Caller.Public, it.Stream, new(store), cancellation);
             return await sources.AddTo(view, cancellation);
         },
         it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length), cancellation);

@@ -47,17 +47,29 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(Caller by, int after, int limit, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        return Hidden(await Look(by, cancellation)) is { } hidden ? hidden
-            : HasNoTextsFor(by) ? ImmutableArray<RevisionSummary>.Empty
-            : await history.Revisions(by, after, limit, cancellation);
+        if (Hidden(await Look(by, cancellation)) is { } hidden)
+        {
+            return hidden;
+        }
+
+        var lastHidden = Journal.Durable.State.OldestRevisionFor(by) - 1;
+        return HasNoTextsFor(by) ? ImmutableArray<RevisionSummary>.Empty : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
-        return Hidden(await Look(by, cancellation)) is { } hidden ? hidden
-            : !HasNoTextsFor(by) && await history.Revision(by, number, cancellation) is { } revision ? revision
-            : UpdateRefusals.NoRevision;
+        if (Hidden(await Look(by, cancellation)) is { } hidden)
+        {
+            return hidden;
+        }
+
+        if (HasNoTextsFor(by) || number < Journal.Durable.State.OldestRevisionFor(by))
+        {
+            return UpdateRefusals.NoRevision;
+        }
+
+        return await history.Revision(by, number, cancellation) is { } revision ? revision : UpdateRefusals.NoRevision;
     }
 
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)

@@ -45,6 +45,7 @@ internal static class UpdateViews
             Removals = isForOwner ? await Removals(update, stream, texts, cancellation) : [],
             DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
             IsMirrored = isFull && update.External is not null,
+            HasPrivateHistory = isFull && update.HasPrivateHistory,
             Unread = isFull ? update.Unread : [],
             Answered = isForOwner ? update.Answered : [],
         };

@@ -13,6 +13,9 @@ internal static partial class GoldenAnswers
     public const string Public = "public";
     public const string Operator = "operator";
 
+    /// <summary>Those of the only mirrored or imported post with a correction in the data of 0.8.0 and earlier.</summary>
+    private const string MirroredRevisions = "/v1/updates/upd-rzdd34z32wsqq2tr2cjiebnd/revisions";
+
     // The days since something happened or until it does, when a key was used, a number for each request, sentences for people (programs have a code beside
     // them, or the type of an event), and where a page for people is. Its earlier address has the same page.
     private static readonly string[] changing = ["silentDays", "daysLeft", "lastUsed", "traceId", "detail", "sentence", "page"];
@@ -66,6 +69,11 @@ internal static partial class GoldenAnswers
                     RemovePendingMemberships(golden);
                 }
 
+                if (audience == Public && release.Version == "0.8.0" && address.StartsWith(MirroredRevisions, StringComparison.Ordinal))
+                {
+                    HideFirstRevision(golden!);
+                }
+
                 differences.AddRange(Differences.Of($"{audience}: {address}", WithoutErasedTags(golden), await Ask(client, address), changing));
             }
         }
@@ -96,6 +104,19 @@ internal static partial class GoldenAnswers
         {
             items.RemoveAll(it => (string?)it!["state"] is "applied" or "invited");
         }
+    }
+
+    /// <summary>Releases before 0.9.0 showed the earlier texts of a website's post to everybody.</summary>
+    private static void HideFirstRevision(JsonNode answer)
+    {
+        if (answer["body"]!["items"] is JsonArray revisions)
+        {
+            revisions.RemoveAt(0);
+            return;
+        }
+
+        answer["status"] = 404;
+        answer["body"] = new JsonObject { ["code"] = "update.no_revision" };
     }
 
     private static HttpClient Client(Server server, string key, string audience)

@@ -24,7 +24,11 @@ internal static class SourceHelp
                 words[
                     $"Vil dere lese dem først? Kryss av for **{words.HoldItems}**.",
                     $"Vil de lese dei først? Kryss av for **{words.HoldItems}**.",
-                    $"Would you like to read them first? Tick **{words.HoldItems}**."]),
+                    $"Would you like to read them first? Tick **{words.HoldItems}**."],
+                words[
+                    $"Har nettsiden flyttet? Velg **{words.ChangeSourceAddress}**, ikke en ny kilde.",
+                    $"Har nettsida flytta? Vel **{words.ChangeSourceAddress}**, ikkje ei ny kjelde.",
+                    $"Has the website moved? Choose **{words.ChangeSourceAddress}** instead of adding a new source."]),
         ];
     }
 }

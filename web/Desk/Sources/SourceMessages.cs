@@ -6,6 +6,15 @@ namespace NetworkBackend.Web.Desk.Sources;
 /// <summary>What the desk says about sources.</summary>
 internal sealed class SourceMessages : IDeskMessages
 {
+    public ImmutableArray<DeskMessage> Done =>
+    [
+        new(
+            "kilde-fjernet",
+            "Kilden er fjernet. Sakene nedenfor blir stående til dere trekker dem tilbake. Saker dere har slettet, kan komme tilbake med en ny kilde.",
+            "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",
+            "The source is removed. The updates below stay until you withdraw them. Updates that you have erased can return with a new source."),
+    ];
+
     public ImmutableArray<DeskMessage> Tasks =>
     [
         new(

@@ -27,7 +27,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         new("sourcesPage", "GET", "/desk/{organisation}/kilder", Role.Reader, List),
         new("addSource", "POST", "/desk/{organisation}/kilder", Role.Editor, Add),
         new("changeSource", "POST", "/desk/{organisation}/kilder/{id}", Role.Editor, With<SourceId>(Change))
-            { Buttons = ["les", "fjern", "stopp", "fortsett"] },
+            { Buttons = ["les", "fjern", "stopp", "fortsett", "flytt"] },
     ];
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
@@ -54,16 +54,21 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> Change(DeskRequest it, SourceId id, CancellationToken cancellation)
     {
         var source = grains.Source(id);
-        return await Answer(
-            it,
-            it.Button switch
-            {
-                "les" => (await source.Poll(it.By, cancellation)).Refusal,
-                "fjern" => (await source.Remove(it.Command(), cancellation)).Refusal,
-                "stopp" or "fortsett" => (await source.Change(it.Command(), new(null, null, null, null, it.Button == "stopp"), cancellation)).Refusal,
-                _ => it.At.Words.UnknownButton,
-            },
-            cancellation);
+        SourceChange unchanged = new(Address: null, Label: null, Language: null, IsHeld: null, IsStopped: null);
+        var refusal = it.Button switch
+        {
+            "les" => (await source.Poll(it.By, cancellation)).Refusal,
+            "fjern" => (await source.Remove(it.Command(), cancellation)).Refusal,
+            "flytt" => (await source.Change(it.Command(), unchanged with { Address = it.Address("ny-adresse") ?? "" }, cancellation)).Refusal,
+            "stopp" or "fortsett" => (await source.Change(it.Command(), unchanged with { IsStopped = it.Button == "stopp" }, cancellation)).Refusal,
+            _ => it.At.Words.UnknownButton,
+        };
+        if (refusal is null && it.Button == "fjern")
+        {
+            return DeskResponse.To($"{it.At.Home}/saker?kilde={id}", "kilde-fjernet");
+        }
+
+        return await Answer(it, refusal, cancellation);
     }
 
     private async Task<DeskResponse> Answer(DeskRequest it, Refusal? refusal, CancellationToken cancellation) =>

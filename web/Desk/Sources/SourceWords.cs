@@ -22,6 +22,22 @@ internal static class SourceWords
             "Lenke til nettsiden nyhetene skal hentes fra",
             "Lenke til nettsida nyheitene skal hentast frå",
             "Link to the website that the news comes from"];
+        public string DeletedPostsStay => words[
+            "En sak som blir slettet der, må dere også trekke tilbake her.",
+            "Ei sak som blir sletta der, må de òg trekkje tilbake her.",
+            "If a post is deleted there, you need to withdraw it here too."];
+        public string UpdatesFromSource => words["Saker fra kilden", "Saker frå kjelda", "Updates from the source"];
+        public string ChangeSourceAddress => words["Endre adressen", "Endre adressa", "Change the address"];
+        public string SaveSourceAddress => words["Lagre adressen", "Lagre adressa", "Save the address"];
+        public string ChangingAddressMeans => words[
+            "Har nettsiden flyttet? Skriv den nye adressen her. Da husker kilden hvilke saker dere har trukket tilbake eller slettet.",
+            "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta.",
+            "Has the website moved? Enter its new address here. The source then remembers which updates you have withdrawn or erased."];
+        public string RemoveSource => words["Fjern kilden", "Fjern kjelda", "Remove the source"];
+        public string RemovingSourceMeans => words[
+            "Sakene fra kilden blir stående. Saker dere har slettet, kan komme tilbake med en ny kilde. Har nettsiden flyttet, endrer dere heller adressen.",
+            "Sakene frå kjelda blir ståande. Saker de har sletta, kan kome tilbake med ei ny kjelde. Har nettsida flytta, endrar de heller adressa.",
+            "The updates from the source stay. Updates that you have erased can return with a new source. If the website has moved, change the address instead."];
         public string HoldItems => words[
             "La nye saker vente til noen på senteret publiserer dem",
             "Lat nye saker vente til nokon på senteret publiserer dei",

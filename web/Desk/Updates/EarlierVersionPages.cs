@@ -36,6 +36,8 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     [
         new("earlierVersionsPage", "GET", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor,
             UnlessAnnouncement(With(Own, List))),
+        new("eraseEarlierVersions", "POST", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor,
+            UnlessAnnouncement(With(Own, EraseAll))),
         new("earlierVersionPage", "GET", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
             UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))),
         new("eraseEarlierVersion", "POST", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
@@ -51,6 +53,15 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             ? [.. versions.Value.Where(one => one.Number < update.Revision).Reverse()
                 .Select(one => (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, it.At)))]
             : []));
+    }
+
+    /// <summary>Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct the update.</summary>
+    private async Task<DeskResponse> EraseAll(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    {
+        var erased = await grains.Update(update.Id).EraseEarlier(request.Command(), revision: null, cancellation);
+        return erased.Succeeded
+            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/versjoner", "slettet")
+            : await List(request.With(erased.Refusal), update, cancellation);
     }
 
     /// <summary>Takes a version back, or erases it.</summary>

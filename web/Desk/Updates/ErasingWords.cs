@@ -36,6 +36,19 @@ internal static class ErasingWords
             "Alle kan lese tidligere versjoner av en sak som er publisert. Åpne en versjon for å ta den tilbake eller slette den.",
             "Alle kan lese tidlegare versjonar av ei sak som er publisert. Opne ein versjon for å ta han tilbake eller slette han.",
             "Anyone can read earlier versions of a published update. Open a version to restore or erase it."];
+        public string PrivateVersionsLead => words[
+            "Saken kommer fra en annen nettside, så tidligere versjoner er ikke offentlige. De er lagret her til dere sletter dem.",
+            "Saka kjem frå ei anna nettside, så tidlegare versjonar er ikkje offentlege. Dei er lagra her til de slettar dei.",
+            "This update comes from another website, so its earlier versions are not public. They are stored here until you erase them."];
+        public string DraftsAreNotListed => words[
+            "Utkast fra før saken ble publisert, vises ikke her, men søket finner dem.",
+            "Utkast frå før saka vart publisert, blir ikkje viste her, men søket finn dei.",
+            "Drafts from before the update was published are not shown here, but the search finds them."];
+        public string ErasingAllVersionsMeans => words[
+            "Alle tidligere tekster, utkast, bilder og filer i saken blir borte, også for dere. Den nyeste versjonen blir stående.",
+            "Alle tidlegare tekstar, utkast, bilde og filer i saka blir borte, òg for dykk. Den nyaste versjonen blir ståande.",
+            "All of the update’s earlier texts, drafts, pictures and files are erased, for you too. The newest version stays."];
+        public string EraseAllVersions => words["Slett alle for godt", "Slett alle for godt", "Erase them all for good"];
         public string OthersAreAsked => words[
             "Sentrene som står bak saken, blir spurt på nytt. Navnene deres kommer tilbake når de sier ja.",
             "Sentera som står bak saka, blir spurde på nytt. Namna deira kjem tilbake når dei seier ja.",

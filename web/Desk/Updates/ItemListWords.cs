@@ -21,6 +21,8 @@ internal static class ItemListWords
         public string ShowAll => words["Vis alle", "Vis alle", "Show all"];
         public string Older => words["Eldre saker", "Eldre saker", "Older updates"];
         public string NothingFound => words["Vi fant ingen saker.", "Vi fann ingen saker.", "We found no updates."];
+        public string FoundInEarlierVersion => words[
+            "Funnet i en tidligere versjon", "Funne i ein tidlegare versjon", "Found in an earlier version"];
         public string NothingHere => words[
             "Det er ingen saker her nå.", "Det er ingen saker her no.", "There are no updates here just now."];
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
+using NetworkBackend.Sources;
 using NetworkBackend.Updates;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -19,6 +20,9 @@ public sealed record UpdateListModel(string Sought, UpdateStatus? Status, Immuta
 {
     /// <summary>The owner of the sought update, if it is another centre's.</summary>
     public OrganisationId? Elsewhere { get; init; }
+
+    /// <summary>True if the list has the updates of one source.</summary>
+    public bool IsOfSource { get; init; }
 }
 
 /// <summary>Updates in a list.</summary>
@@ -57,6 +61,11 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var sought = SearchForm.WordsIn(it);
         var before = PageQuery.Position<UpdateId>(it.Query["eldre"]) is var (dated, last) ? new UpdateCursor(dated, last) : null;
+        if (SourceId.TryParse(it.Query["kilde"].ToString(), provider: null, out var source))
+        {
+            return await renderer.Desk<ItemsPage>(it.At, await OfSource(it, source, before, cancellation));
+        }
+
         var chosen = Statuses.Where(status => status.Key == it.Query["vis"]).Select(status => (UpdateStatus?)status.Status).FirstOrDefault();
         return await renderer.Desk<ItemsPage>(
             it.At, sought.Length > 0 ? await Found(it, sought, before, cancellation)
@@ -76,6 +85,13 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var group = await Group(it, new(it.Organisation, status, null, null), before, cancellation);
         return new("", status, [group], Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}&"));
+    }
+
+    private async Task<UpdateListModel> OfSource(DeskRequest request, SourceId source, UpdateCursor? before, CancellationToken cancellation)
+    {
+        StaffUpdateFilter filter = new(request.Organisation, Status: null, Words: null, Update: null) { Source = source };
+        var group = await Group(request, filter, before, cancellation);
+        return new(Sought: "", Status: null, [group], Older(request, group, $"kilde={source}&")) { IsOfSource = true };
     }
 
     /// <summary>The updates with the words, or the one with the address.</summary>

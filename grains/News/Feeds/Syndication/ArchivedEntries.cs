@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Updates;
 
@@ -6,7 +7,7 @@ namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>
 /// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier texts are computed from their own events.
-/// Entries that have left the feed since, and redacted texts, are not shown.
+/// Entries that have left the feed since, redacted texts, and revisions that are no longer public are not shown.
 /// </summary>
 internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, IAggregateDefinition<Update, UpdateEvent> concept, SyndicatedEntries entries)
     : ISingleton
@@ -26,7 +27,7 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
             {
                 gone.Add((change.Update, !change.IsGone && row.IsGone ? row.At!.Value : change.At));
             }
-            else if (await AsOf(change, cancellation) is { } entry)
+            else if (await AsOf(change, row, cancellation) is { } entry)
             {
                 var joined = row.At <= change.At ? row.At : null;
                 shown.Add(entry with { Returned = row.HasReturned ? joined : null, Joined = row.IsOld ? null : joined });
@@ -43,7 +44,8 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
         var rows = await readModel.Query(
             Statements.In(
                 """
-                SELECT f.update_id AS update_id, f.returned AS returned, f.gone AS gone, u.state AS state, j.at AS at, f.stands AS stands, f.place AS place
+                SELECT f.update_id AS update_id, f.returned AS returned, f.gone AS gone, u.state AS state, j.at AS at, f.stands AS stands, f.place AS place,
+                  u.version AS version, u.revision AS revision
                 FROM feed_entry f JOIN update_row u ON u.id = f.update_id JOIN journal j ON j.stream = @p1 AND j.version = CASE WHEN f.gone THEN f.seq ELSE f.place END
                 WHERE f.feed = @p0 AND f.update_id IN
                 """,
@@ -55,11 +57,17 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
         return rows.ToDictionary();
     }
 
-    /// <summary>The update at the time of the change; null if all its texts are redacted.</summary>
-    private async Task<SyndicatedEntry?> AsOf(EntryChange change, CancellationToken cancellation)
+    /// <summary>The update at the time of the change; null if none of its texts of that time is public.</summary>
+    private async Task<SyndicatedEntry?> AsOf(EntryChange change, CurrentEntry current, CancellationToken cancellation)
     {
         var stream = $"update/{GrainAccess.Key(concept.Prefix, change.Update.Value)}";
         var state = await StateAt(stream, change.Source, cancellation);
+        var latest = state.Revision == current.Revision ? state : await StateAt(stream, current.Version, cancellation);
+        if (state.Revision < latest.OldestRevisionFor(Caller.Public))
+        {
+            return null; // a newer document has the correction
+        }
+
         var texts = await store.ReadTexts(
             stream, [.. state.Said.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()], cancellation);
         ImmutableArray<SyndicatedText> said =
@@ -108,13 +116,15 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
     }
 
     /// <summary>An entry as it is now. <c>At</c> is when it left, or else when it last joined.</summary>
-    private readonly record struct CurrentEntry(bool IsThere, bool IsGone, bool HasReturned, bool IsOld, DateTimeOffset? At)
+    private readonly record struct CurrentEntry(bool IsThere, bool IsGone, bool HasReturned, bool IsOld, DateTimeOffset? At, long Version, long Revision)
     {
         public static CurrentEntry Of(IRow row) => new(
             IsThere: !row.Bool("gone") && row.Text("state") == "published",
             IsGone: row.Bool("gone"),
             HasReturned: row.Bool("returned"),
             IsOld: Standing.IsOld(row.Long("stands"), row.Long("place")),
-            At: row.Time("at"));
+            At: row.Time("at"),
+            Version: row.Long("version"),
+            Revision: row.Long("revision"));
     }
 }

@@ -89,6 +89,16 @@ public class ImportingAnUpdate
     public void what_the_centre_wrote_itself_is_not_changed_by_a_source() => Assert.Empty(Import(Published, second).Events);
 
     [Fact]
+    public void a_link_that_returns_is_not_erased_with_the_earlier_texts()
+    {
+        var moved = imported.After(imported.Import(News(), From(second) with { LinkHash = "new-link" }, second, Noon));
+        var back = moved.After(Import(moved, first));
+
+        Assert.Equal(("new-link", "link"), (moved.Imported!.LinkHash, Assert.Single(moved.FormerOrigins)));
+        Assert.Equal(("link", "new-link"), (back.Imported!.LinkHash, Assert.Single(back.FormerOrigins)));
+    }
+
+    [Fact]
     public void merged_it_only_points_to_the_other_and_is_changed_no_more()
     {
         var merged = imported.After(imported.Merge(Editor(Kbt), new("upd-own"), true, Noon));

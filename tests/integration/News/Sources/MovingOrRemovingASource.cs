@@ -1,0 +1,106 @@
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Gateway.Running;
+
+namespace NetworkBackend.Tests.Sources;
+
+[Trait("Size", "rest")]
+public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSources(gateway)
+{
+    private const string Personal = "Gunnvor Prøve forteller om årene med rus.";
+
+    [Theory]
+    [InlineData("old", false, Personal, Personal)]
+    [InlineData("new", false, Personal, Personal)]
+    [InlineData("new", true, Personal, Personal)]
+    [InlineData(null, true, Personal, Personal)]
+    [InlineData("new", true, "Takk, Gunnvor!", "Takk, Gunnvor!")]
+    [InlineData("new", true, Personal, $"<p><b>{Personal}</b></p>")]
+    public async Task an_erased_post_stays_away_and_none_is_doubled(string? newIds, bool isEmptyAtFirst, string before, string after)
+    {
+        var erased = Post("old", "old", "Veien", before);
+        var source = await Registered(Feed(erased));
+        await Polled(source);
+        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        (await Editor.Post($"{path}/withdraw", new { reason = "Etter ønske" }, ("If-Match", "*"))).IsStatus(200);
+        (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
+        Serve(Feed(erased + Post("old", "old", "Musikk", Story)));
+        await Polled(source);
+        var moved = Feed(Post(newIds, "new", "Veien", after) + Post(newIds, "new", "Musikk", Story) + Post(newIds, "new", "Flyttet", "Ny nettside."));
+        Serve(isEmptyAtFirst ? Feed("") : moved, "/moved");
+
+        using var staff = await OpenSources();
+        await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
+        await staff.Press("Les nå");
+        Serve(moved, "/moved");
+        await staff.Press("Les nå");
+
+        await ShowsOnce("Musikk", "Flyttet");
+    }
+
+    [Fact]
+    public async Task the_same_invitation_of_another_week_is_imported_after_a_move()
+    {
+        var lastWeek = Post("old", "old", "Musikk", Story, daysEarlier: 7);
+        var source = await Registered(Feed(lastWeek));
+        await Polled(source);
+        Serve(Feed(Post("new", "new", "Musikk", Story)), "/moved");
+
+        using var staff = await OpenSources();
+        await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/moved").AbsoluteUri));
+        await staff.Press("Les nå");
+
+        await ShowsOnce("Musikk", "Musikk");
+    }
+
+    [Theory]
+    [InlineData("ftp://example.org/feed", "Skriv hele adressen")]
+    [InlineData("", "Skriv hele adressen")]
+    [InlineData("https://kari:hemmelig@example.org/feed", "passord")]
+    public async Task a_refused_address_stays_in_its_own_open_form(string address, string message)
+    {
+        await Registered(Feed(""));
+        await Registered(Feed(""), "/other");
+        using var staff = await OpenSources();
+
+        await staff.Press("Lagre adressen", ("ny-adresse", address));
+
+        Assert.Contains(message, staff.Text, StringComparison.Ordinal);
+        var typed = Assert.Single(staff.Page.QuerySelectorAll("[name=ny-adresse]"), it => (it.GetAttribute("value") ?? "") == address);
+        Assert.Equal(typed.Closest("details"), Assert.Single(staff.Page.QuerySelectorAll(".tasks details[open]")));
+    }
+
+    [Fact]
+    public async Task removing_a_source_leads_to_all_its_posts_and_says_that_they_stay()
+    {
+        var adverts = Enumerable.Range(0, 21).Select(it => Named($"{it}", $"{it}", $"Casino {it}", $"Bonus {it}"));
+        await Polled(await Registered(Feed(string.Concat(adverts))));
+        await Own("Vår egen sak", Story);
+        using var staff = await OpenSources();
+
+        await staff.Press("Fjern");
+
+        Assert.Contains("blir stående", staff.Text, StringComparison.Ordinal);
+        Assert.Contains("kan komme tilbake med en ny kilde", staff.Text, StringComparison.Ordinal);
+        var firstPage = Titles(staff);
+        await staff.Follow("Eldre saker");
+        Assert.Equal(Enumerable.Range(0, 21).Select(it => $"Casino {it}").Order(), firstPage.Concat(Titles(staff)).Order());
+        Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
+    }
+
+    private static string[] Titles(Visitor staff) => [.. staff.Page.QuerySelectorAll("ul.found a").Select(it => it.TextContent)];
+
+    /// <summary>Each post has its own time, because a feed whose items share one counts as undated.</summary>
+    private static string Post(string? ids, string site, string title, string text, int daysEarlier = 0)
+    {
+        var guid = ids is null ? "" : $"<guid isPermaLink=\"false\">{ids}-{title}</guid>";
+        var published = yesterday.AddDays(-daysEarlier).AddHours(-title.Length);
+        return GivenFeeds.Item(title, text, $"{guid}<link>https://{site}.example/{title}</link><pubDate>{published:R}</pubDate>");
+    }
+
+    private async Task<Visitor> OpenSources()
+    {
+        var staff = await Visitor.For(Gateway, Centre);
+        await staff.Open($"/desk/{Centre}/kilder");
+        return staff;
+    }
+}
