@@ -66,8 +66,11 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
     private async Task<ResponseSender> Sender(JointResponse of, ResponseContact? contact, CancellationToken cancellation)
     {
-        var centre = of.IsLeadSender ? (await grains.CentreQueries.Shown(of.Lead, cancellation))?.Profile.Contact : null;
-        return new(centre?.Address ?? "", contact?.Name ?? "", contact?.Telephone ?? centre?.Telephone ?? "", contact?.Email ?? centre?.Email ?? "");
+        var lead = of.IsLeadSender ? await grains.CentreQueries.Shown(of.Lead, cancellation) : null;
+        var centre = lead?.Profile.Contact;
+        var telephone = contact?.Telephone ?? centre?.Telephone ?? "";
+        var email = contact?.Email ?? centre?.Email ?? "";
+        return new(centre?.Address ?? "", contact?.Name ?? "", telephone, email);
     }
 
     private async Task<ImmutableArray<NamedCentre>> Names(JointResponse of, CancellationToken cancellation)
@@ -81,14 +84,13 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     private Task<ResponseFile> Make(
         Consultation of, ResponseFormat format, ResponseDay day, ImmutableArray<NamedCentre> names, ResponseSender sender, CancellationToken cancellation)
     {
-        if (_made.TryGetValue(format, out var known) && ReferenceEquals(known.Of, of) && known.Day == day
-            && known.Names.SequenceEqual(names) && known.Sender == sender
-            && known.File.TryGetTarget(out var file) && !file.IsFaulted)
+        var cached = _made.GetValueOrDefault(format);
+        if (cached?.UsableFile is { } known && cached.IsMadeFrom(of, day, names, sender))
         {
-            return file.WaitAsync(cancellation);
+            return known.WaitAsync(cancellation);
         }
 
-        file = Make(of, format, day, names, sender);
+        var file = Make(of, format, day, names, sender);
         _made[format] = new(of, day, names, sender, new(file));
         return file.WaitAsync(cancellation);
     }
@@ -157,5 +159,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
     /// <summary>A rendered file, cached until the garbage collector needs its memory.</summary>
     private sealed record Made(
-        Consultation Of, ResponseDay Day, ImmutableArray<NamedCentre> Names, ResponseSender Sender, WeakReference<Task<ResponseFile>> File);
+        Consultation Of, ResponseDay Day, ImmutableArray<NamedCentre> Names, ResponseSender Sender, WeakReference<Task<ResponseFile>> File)
+    {
+        /// <summary>Null if the file was collected, or could not be rendered.</summary>
+        public Task<ResponseFile>? UsableFile => File.TryGetTarget(out var file) && !file.IsFaulted ? file : null;
+
+        public bool IsMadeFrom(Consultation of, ResponseDay day, ImmutableArray<NamedCentre> names, ResponseSender sender) =>
+            ReferenceEquals(Of, of) && Day == day && Names.SequenceEqual(names) && Sender == sender;
+    }
 }
