@@ -107,7 +107,7 @@ internal static partial class ClipboardStyle
     }
 
     /// <summary>Word breaks long lines, also within a style.</summary>
-    private static IElement? LabelOf(IElement paragraph) =>
+    public static IElement? LabelOf(IElement paragraph) =>
         paragraph.QuerySelectorAll("[style]").FirstOrDefault(it => Ignored().IsMatch(it.GetAttribute("style")!));
 
     /// <summary>Many of Word's bullets are letters in a font of symbols.</summary>

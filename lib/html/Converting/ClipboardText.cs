@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 
 namespace NetworkBackend.Html.Converting;
@@ -13,12 +14,12 @@ internal static partial class ClipboardText
     /// <summary>The Markdown; null if the text is too long or nested too deeply.</summary>
     public static string? Markdown(string html)
     {
-        if (html.Length > Longest || Nesting.IsDeep(html))
+        if (BodyOf(html) is not { } body)
         {
             return null;
         }
 
-        var body = new HtmlParser().ParseDocument(html).Body!;
+        ReviewMarks.Remove(body);
         ClipboardStyle.Apply(body);
         MarkdownText text = new(null);
         text.Write(body);
@@ -33,6 +34,12 @@ internal static partial class ClipboardText
 
         return markdown.ToString();
     }
+
+    /// <summary>True if the text has comments or tracked changes, which <see cref="Markdown"/> settles.</summary>
+    public static bool HasReviewMarks(string html) => BodyOf(html) is { } body && ReviewMarks.AreIn(body);
+
+    private static IHtmlElement? BodyOf(string html) =>
+        html.Length > Longest || Nesting.IsDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
 
     /// <summary>
     /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They would only confuse people who edit it.

@@ -51,6 +51,36 @@ public partial class WorkingInABrowser
         await Assertions.Expect(text.Locator("a")).ToHaveCountAsync(0);
     }
 
+    [BrowserFact]
+    public async Task both_editors_report_review_marks_and_advise_on_a_dropped_file()
+    {
+        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] });
+        var page = await OpenItem(context);
+        var field = page.Locator("textarea[data-editor]");
+        var status = page.Locator(".below [role=status]");
+        var dataTransfer = await page.EvaluateHandleAsync(
+            "() => { const it = new DataTransfer(); it.items.add(new File(['x'], 'utkast.docx')); return it; }");
+        await Copy(page, "<p>Gi <span class=msoDel><del>15</del></span>20.</p><div class=msocomtxt>Tør vi?</div>", "Gi 1520. Tør vi?");
+
+        await PasteAndDrop(page.Locator(".written"));
+        await Press(page, "Vis som ren tekst");
+        await PasteAndDrop(field);
+        await Assertions.Expect(field).ToHaveValueAsync("Gi 20.Gi 20.");
+
+        await context.SetOfflineAsync(true);
+        await field.PressAsync("Control+V");
+        await Assertions.Expect(status).ToContainTextAsync("Se etter at kommentarer og slettet tekst ikke ble med");
+
+        async Task PasteAndDrop(ILocator editor)
+        {
+            await editor.ClickAsync();
+            await editor.PressAsync("Control+V");
+            await Assertions.Expect(status).ToContainTextAsync("Kommentarer og slettet tekst ble ikke med");
+            await editor.DispatchEventAsync("drop", new { dataTransfer });
+            await Assertions.Expect(status).ToContainTextAsync("kopier teksten og lim den inn");
+        }
+    }
+
     /// <summary>By keyboard alone: one Tab to the buttons, the next one to the text.</summary>
     [FirefoxFact, Trait("Size", "long")]
     public async Task writes_the_same_in_Firefox()

@@ -15,15 +15,26 @@ internal sealed class PastingPages : IDeskSection
     public ImmutableArray<DeskPage> Pages =>
         [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
 
-    private static DeskResponse Answer(DeskRequest request) => request.Line("som") == "bilder" ? NamePictures(request) : Convert(request);
+    private static DeskResponse Answer(DeskRequest request) => request.Line("som") switch
+    {
+        "bilder" => PlainText(NamePictures(request)),
+        "merknader" => PlainText(NameReviewMarks(request)),
+        _ => Convert(request),
+    };
+
+    private static DeskResponse PlainText(string text) => new() { Page = text, MediaType = "text/plain; charset=utf-8" };
+
+    /// <summary>Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.</summary>
+    private static string NameReviewMarks(DeskRequest request) =>
+        ClipboardText.HasReviewMarks(request.Text("html", Longest)) ? request.At.Words.ReviewMarksLeftOut : "";
 
     /// <summary>Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.</summary>
-    private static DeskResponse NamePictures(DeskRequest request)
+    private static string NamePictures(DeskRequest request)
     {
         var words = request.At.Words;
         var names = HtmlPictures.NamesIn(request.Text("html", Longest));
         var list = string.Join(", ", names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}"));
-        return new() { Page = names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.", MediaType = "text/plain; charset=utf-8" };
+        return names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.";
     }
 
     /// <summary>
@@ -32,7 +43,7 @@ internal sealed class PastingPages : IDeskSection
     /// </summary>
     private static DeskResponse Convert(DeskRequest it) =>
         MarkdownIn(it) is { } markdown
-            ? new() { Page = it.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown, MediaType = "text/plain; charset=utf-8" }
+            ? PlainText(it.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown)
             : new() { Page = "", MediaType = "text/plain", Status = StatusCodes.Status422UnprocessableEntity };
 
     /// <summary>Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.</summary>

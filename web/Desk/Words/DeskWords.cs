@@ -53,7 +53,21 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
         WhereToLink,
         this["Tekstverktøy|på|av", "Tekstverktøy|på|av", "Text tools|on|off"],
         NoAnswer,
-        NoPictures);
+        NoPictures,
+        NoFiles,
+        PastedAsPlainText);
+    public string ReviewMarksLeftOut => this[
+        "Teksten hadde kommentarer eller sporede endringer. Kommentarer og slettet tekst ble ikke med. Det som var lagt til, står.",
+        "Teksten hadde kommentarar eller spora endringar. Kommentarar og sletta tekst vart ikkje med. Det som var lagt til, står.",
+        "The text had comments or tracked changes. Comments and deleted text were left out. Inserted text was kept."];
+    private string PastedAsPlainText => this[
+        "Teksten kom inn uten formatering. Se etter at kommentarer og slettet tekst ikke ble med.",
+        "Teksten kom inn utan formatering. Sjå etter at kommentarar og sletta tekst ikkje vart med.",
+        "The text was pasted without its formatting. Check that no comments or deleted text came with it."];
+    private string NoFiles => this[
+        "Åpne filen, kopier teksten og lim den inn her.",
+        "Opne fila, kopier teksten og lim han inn her.",
+        "Open the file, copy its text and paste it here."];
     private string ShowMarks => this["Vis som ren tekst", "Vis som rein tekst", "Show as plain text"];
     private string WhereToLink => this[
         "Lim inn adressen til siden, for eksempel www.helsenorge.no",

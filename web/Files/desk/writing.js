@@ -41,6 +41,7 @@ const withoutFiles = (html) => html.replace(/\ssrc="(data|file|blob):[^"]*"/gi, 
  * @param {ClipboardEvent} event
  * @param {HTMLElement} into
  * @param {string} as `html` for a text as it looks.
+ * @returns {Promise<'cleaned' | 'plain' | 'other'>} `plain` if a text had to stay as it was first inserted.
  */
 async function paste(event, into, as) {
   const [html, copied] = ['text/html', 'text/plain'].map((it) => event.clipboardData?.getData(it) ?? '');
@@ -51,7 +52,7 @@ async function paste(event, into, as) {
   }
   const plain = copied.replace(/^\s*\n|\n\s*$/g, '');
   const needsServer = html || (as ? plain.includes('\n') : /\n *\d+\)\s/.test(plain)); // Markdown shows "2)" as "2."
-  if (address || !needsServer) return;
+  if (address || !needsServer) return 'other';
   event.preventDefault();
   const field = into instanceof HTMLTextAreaElement ? into : null;
   const state = () => {
@@ -65,13 +66,14 @@ async function paste(event, into, as) {
   const before = state();
   const clean = await convert({ ...(html ? { html: withoutFiles(html) } : { tekst: plain, limt: 'ja' }), som: as });
   // Everything up to the cursor is replaced, so the plain text stays if somebody has typed or tapped meanwhile.
-  if (!clean || state().some((it, index) => it !== before[index])) return;
+  if (!clean || state().some((it, index) => it !== before[index])) return plain ? 'plain' : 'other';
   if (field) field.setSelectionRange(start, field.selectionEnd);
   else if (plain) selected().setBaseAndExtent(...placeOf(into, start), ...placeOf(into, lengthBefore(into), true));
   const [left, right] = [/^\s/, /\s$/].map((it) => (it.test(plain) ? (as ? '&nbsp;' : ' ') : ''));
   const spaced = clean.replace(/^(<[^>]+>)*/, `$&${left}`).replace(/(<\/\w+>)*$/, `${right}$&`);
   if (as) insert(spaced.replace(/^<p[^>]*>((?:(?!<\/p>)[^])*)<\/p>$/, '$1')); // a part of a sentence stays in its paragraph
   else run('insertText', spaced);
+  return 'cleaned';
 }
 
 /**
@@ -118,7 +120,8 @@ function addressIn(text) {
  * @param {HTMLTextAreaElement} field
  */
 function edit(field) {
-  const [bold, italic, heading, list, link, marks, looks, where, tools, on, off, failed, noPictures] = (field.dataset.editor ?? '').split('|');
+  const phrases = (field.dataset.editor ?? '').split('|');
+  const [bold, italic, heading, list, link, marks, looks, where, tools, on, off, failed, noPictures, noFiles, notCleaned] = phrases;
   const label = /** @type {HTMLLabelElement} */ (field.closest('label'));
   const text = /** @type {HTMLElement} */ (label.nextElementSibling);
   const bar = make('div', { className: 'toolbar' }, { role: 'toolbar', 'aria-label': tools });
@@ -154,7 +157,7 @@ function edit(field) {
    */
   const say = (words, how = '') => ([said.textContent, said.className] = [words, how]);
   /**
-   * Keeps out a picture. It would be gone when the text is saved.
+   * Keeps out a picture or another file. It would be gone when the text is saved.
    * @param {Event} event
    * @param {DataTransfer | null} brought
    */
@@ -162,13 +165,23 @@ function edit(field) {
     if (!brought?.files.length || brought.getData('text/plain')) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    say(noPictures);
+    const arePictures = [...brought.files].every((it) => it.type.startsWith('image/'));
+    say(arePictures ? noPictures : noFiles, 'done');
   };
-  /** @param {ClipboardEvent} event */
-  const namePictures = async (event) => {
-    const html = event.clipboardData?.getData('text/html') ?? '';
-    if (!/<img\b/i.test(html)) return;
-    const message = (await convert({ html: withoutFiles(html), som: 'bilder' })) ?? noPictures;
+  /**
+   * Pastes, and says what was left out.
+   * @param {ClipboardEvent} event
+   * @param {HTMLElement} into
+   */
+  const pasteAndReport = async (event, into) => {
+    const html = withoutFiles(event.clipboardData?.getData('text/html') ?? '');
+    const result = await paste(event, into, into === text ? 'html' : '');
+    if (!html) return;
+    const notes = [];
+    if (result === 'plain') notes.push(notCleaned);
+    if (result === 'cleaned') notes.push(await convert({ html, som: 'merknader' }));
+    if (/<img\b/i.test(html)) notes.push((await convert({ html, som: 'bilder' })) ?? noPictures);
+    const message = notes.filter(Boolean).join(' ');
     if (message) say(message, 'done');
   };
   const isChanged = () => !text.hidden && parts() !== JSON.stringify(was.map((_, i) => i));
@@ -278,12 +291,11 @@ function edit(field) {
 
   const ariaLabel = label.firstChild?.textContent;
   Object.assign(text, { contentEditable: 'true', role: 'textbox', ariaMultiLine: 'true', ariaLabel, lang: field.lang, translate: false });
-  text.addEventListener('drop', (event) => refuse(event, event.dataTransfer));
-  text.addEventListener('paste', (event) => refuse(event, event.clipboardData));
-  text.addEventListener('paste', (event) => paste(event, text, 'html'));
-  field.addEventListener('paste', (event) => paste(event, field, ''));
-  text.addEventListener('paste', namePictures);
-  field.addEventListener('paste', namePictures);
+  for (const editor of [text, field]) {
+    editor.addEventListener('drop', (event) => refuse(event, event.dataTransfer));
+    editor.addEventListener('paste', (event) => refuse(event, event.clipboardData));
+    editor.addEventListener('paste', (event) => pasteAndReport(event, editor));
+  }
   text.addEventListener('compositionstart', () => (isComposing = true));
   text.addEventListener('compositionend', () => (isComposing = false));
   text.addEventListener('keydown', (event) => {
