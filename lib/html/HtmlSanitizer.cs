@@ -91,6 +91,8 @@ internal static class HtmlSanitizer
             case IElement element when depth >= Deepest:
                 writer.Text(element.TextContent);
                 break;
+            case IElement { LocalName: "thead" } header when IsBlank(header):
+                break; // Markdown can only write a table without a header by leaving the header empty.
             case IElement element when HtmlAllowlist.IsRemovedBlock(element):
                 writer.SeparateLines();
                 Write(element, writer, depth, linksAddresses);
@@ -139,6 +141,9 @@ internal static class HtmlSanitizer
             writer.Text($" ({address})");
         }
     }
+
+    private static bool IsBlank(IElement element) =>
+        string.IsNullOrWhiteSpace(element.TextContent) && element.QuerySelector("img, a") is null;
 
     private static void WriteWithLinks(string text, SanitizedHtmlWriter writer)
     {

@@ -121,6 +121,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             })])
         {
             Sender = sender,
+            AreSignersSenders = it.LeadFinishes && !it.IsLeadSender,
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
@@ -132,13 +133,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     }
 
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
-    /// <remarks>If a lead finishes a text without signing it, the signers are its senders.</remarks>
-    private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => of switch
-    {
-        { IsLeadSender: true } => names[of.Lead],
-        { LeadFinishes: true } => new Wording(of.Language).Enumerate([.. of.Signatures.Select(it => names[it.Centre])]),
-        _ => "",
-    };
+    private static string LeadOf(JointResponse of, Dictionary<OrganisationId, string> names) => of.IsLeadSender ? names[of.Lead] : "";
 
     private static ExportFormat Word(ResponseFormat format) => format switch
     {

@@ -25,6 +25,9 @@ internal sealed record ExportedResponse(
     ImmutableArray<OrganisationVerdict> Verdicts)
 {
     public ResponseSender Sender { get; init; } = ResponseSender.Unknown;
+
+    /// <summary>True if the lead finished the text without signing it.</summary>
+    public bool AreSignersSenders { get; init; }
 }
 
 /// <summary>Where the issuer can reach the sender. Empty lines are left out.</summary>

@@ -23,6 +23,14 @@ internal sealed class Positions(Wording wording)
     public IEnumerable<Block> Reservations(ImmutableArray<OrganisationVerdict> verdicts) => InOwnWords(
         "reservations", wording.Reservations, wording.ReservationOf, [.. verdicts.Where(it => it.IsReservation)]);
 
+    /// <summary>A signer's name, with any limit to its signature.</summary>
+    public string Signer(OrganisationVerdict signature) => signature switch
+    {
+        { IsReservation: true } => wording.Reserving(signature.Organisation),
+        { Verdict: ResponseVerdict.SignExcept } => wording.Excepting(signature.Organisation, Sections(signature.Except)),
+        _ => signature.Organisation,
+    };
+
     private IEnumerable<Block> Signatories(ImmutableArray<OrganisationVerdict> verdicts) =>
         [Title("signatories", wording.Signatories), verdicts.IsEmpty ? new Paragraph([new Words(wording.NobodySigned)]) : Table(wording.Signatories, verdicts)];
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports.Passages;
 
@@ -6,12 +8,17 @@ namespace NetworkBackend.Shared.Exports;
 /// <summary>Creates the document of a response: the joint text, followed by the organisations' verdicts.</summary>
 internal static class ResponseDocumentModel
 {
+    /// <summary>More names than this would push the text off the first page.</summary>
+    private const int MostNamedSigners = 10;
+
     public static DocumentModel Of(ExportedResponse response)
     {
         var wording = new Wording(response.Language);
-        return DocumentModel.Of(
-            wording, response.Title, response.Lead, response.Day.At, Facts(response, wording),
-            [.. response.Sections.SelectMany(Section), .. new Positions(wording).Of(response.Verdicts)]);
+        var blocks = Blocks(response, JointTextKind.Response, wording);
+        var letter = DocumentModel.Of(wording, response.Title, response.Lead, response.Day.At, Facts(response, wording), blocks);
+
+        // A text without a heading would read as a part of the table of contents above it.
+        return IsUntitled(response, JointTextKind.Response) ? letter with { Contents = [] } : letter;
     }
 
     /// <summary>Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.</summary>
@@ -23,17 +30,19 @@ internal static class ResponseDocumentModel
             (wording.To, notes.Issuer),
             (wording.Reference, notes.Reference),
             (wording.HeldAt, heldAt is { } time ? wording.Moment(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""),
+            (wording.SignedBy, Signers(notes, wording)),
             (wording.Speakers, wording.Enumerate(speakers)),
             (wording.Contact, notes.Sender.Contact),
             (wording.Telephone, notes.Sender.Telephone),
             (wording.Email, notes.Sender.Email),
         ];
-        return DocumentModel.Of(wording, notes.Title, notes.Lead, notes.Day.At, facts, Of(notes).Blocks) with { Contents = [] };
+        var blocks = Blocks(notes, JointTextKind.OralHearing, wording);
+        return DocumentModel.Of(wording, notes.Title, notes.Lead, notes.Day.At, facts, blocks) with { Contents = [] };
     }
 
     private static IEnumerable<(string Name, string Value)> Facts(ExportedResponse response, Wording wording) =>
     [
-        (wording.Sender, response.Lead),
+        (wording.Sender, response.AreSignersSenders ? Signers(response, wording) : response.Lead),
         (wording.Address, response.Sender.Address),
         (wording.Contact, response.Sender.Contact),
         (wording.Telephone, response.Sender.Telephone),
@@ -42,12 +51,46 @@ internal static class ResponseDocumentModel
         (wording.Reference, response.Reference),
         response.Day.Submitted ? (wording.Date, wording.Day(Oslo.DayOf(response.Day.At)))
             : (wording.Deadline, wording.Moment(Oslo.DayOf(response.Day.At), Oslo.TimeOf(response.Day.At))),
+        (wording.SignedBy, response.AreSignersSenders ? "" : Signers(response, wording)),
     ];
 
-    private static IEnumerable<Block> Section(ResponseSection section, int index)
+    /// <summary>The signers' names or their number. Neither hides that some signed only with a reservation or an exception.</summary>
+    private static string Signers(ExportedResponse response, Wording wording)
+    {
+        var signatures = response.Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept).ToArray();
+        if (signatures.Length > MostNamedSigners)
+        {
+            return wording.ManySigners(signatures.Length, signatures.Count(it => it.Verdict == ResponseVerdict.SignExcept));
+        }
+
+        return wording.Enumerate([.. signatures.Select(new Positions(wording).Signer)]);
+    }
+
+    private static ImmutableArray<Block> Blocks(ExportedResponse response, JointTextKind kind, Wording wording) =>
+        [.. Text(response, kind), .. new Positions(wording).Of(response.Verdicts)];
+
+    private static IEnumerable<Block> Text(ExportedResponse response, JointTextKind kind)
+    {
+        if (IsUntitled(response, kind))
+        {
+            return [new Rule(), .. Passage.Of(response.Sections[0].Text, above: 1, "section-1")];
+        }
+
+        var isNumbered = IsNumbered(response);
+        return response.Sections.SelectMany((section, index) => Section(section, index, isNumbered));
+    }
+
+    /// <summary>An exception names its section by number, even a sole one.</summary>
+    private static bool IsNumbered(ExportedResponse response) =>
+        response.Sections.Length != 1 || response.Verdicts.Any(it => !it.Except.IsDefaultOrEmpty);
+
+    private static bool IsUntitled(ExportedResponse response, JointTextKind kind) =>
+        !IsNumbered(response) && response.Sections[0].Title == DraftTitle.Of(kind, response.Language);
+
+    private static IEnumerable<Block> Section(ResponseSection section, int index, bool isNumbered)
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
-        var title = PlainText.OfName(FormattableString.Invariant($"{section.Number}. {section.Title}"));
-        return [new Heading(2, anchor, [new Words(title)]), .. Passage.Of(section.Text, 2, anchor)];
+        var title = isNumbered ? FormattableString.Invariant($"{section.Number}. {section.Title}") : section.Title;
+        return [new Heading(2, anchor, [new Words(PlainText.OfName(title))]), .. Passage.Of(section.Text, 2, anchor)];
     }
 }

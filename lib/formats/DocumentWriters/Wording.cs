@@ -29,6 +29,7 @@ internal sealed partial class Wording(string language)
     public string Email => _say["E-post", "E-mail"];
     public string Deadline => _say["Høringsfrist", "Høyringsfrist", "Deadline"];
     public string Signatories => _say["Hvem som står bak", "Kven som står bak", "Who stands behind this"];
+    public string SignedBy => _say["Signert av", "Signed by"];
     public string NobodySigned => _say["Ingen organisasjon har signert.", "No organisation has signed."];
     public string Exceptions => _say["Unntak", "Exceptions"];
     public string Reservations => _say["Forbehold", "Atterhald", "Reservations"];
@@ -75,6 +76,20 @@ internal sealed partial class Wording(string language)
     {
         var subject = Consultation().Replace(hearing.Trim(), "");
         return _say[$"Notat til muntlig høring: {subject}", $"Notat til munnleg høyring: {subject}", $"Notes for the oral hearing: {subject}"];
+    }
+
+    /// <param name="count">The number of signers.</param>
+    /// <param name="limited">How many of them have a reservation or an exception.</param>
+    public string ManySigners(int count, int limited)
+    {
+        var signers = _say[$"{count} organisasjoner", $"{count} organisasjonar", $"{count} organisations"];
+        var limits = limited == 0 ? "" : _say[
+            $", {limited} av dem med forbehold eller unntak",
+            $", {limited} av dei med atterhald eller unntak",
+            $", {limited} of them with a reservation or an exception"];
+        var list = Quoted(Signatories);
+        var place = _say[$"Se {list} etter teksten.", $"Sjå {list} etter teksten.", $"See {list} after the text."];
+        return $"{signers}{limits}. {place}";
     }
 
     public string Quoted(string title) => _say[$"«{title}»", $"‘{title}’"];

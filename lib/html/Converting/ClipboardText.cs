@@ -25,7 +25,8 @@ internal static partial class ClipboardText
         text.Write(body);
         StringBuilder markdown = new();
         var wasItem = false;
-        foreach (var typed in text.Blocks.Select(AsTyped))
+        int[] levels = [.. text.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
+        foreach (var typed in text.Blocks.Select(it => AsTyped(it, HeadingMark(it, levels))))
         {
             var isItem = Item().IsMatch(typed);
             markdown.Append(markdown.Length == 0 ? "" : isItem && wasItem ? "\n" : "\n\n").Append(typed);
@@ -41,12 +42,19 @@ internal static partial class ClipboardText
     private static IHtmlElement? BodyOf(string html) =>
         html.Length > Longest || Nesting.IsDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
 
+    /// <summary>The highest headings of a text get level 2, below the title of its page. No level is skipped.</summary>
+    private static string HeadingMark(TextBlock block, int[] levels)
+    {
+        var level = 2 + levels.Count(it => it < block.HeadingLevel);
+        return $"{new string('#', Math.Min(level, 6))} ";
+    }
+
     /// <summary>
     /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They would only confuse people who edit it.
     /// </summary>
-    private static string AsTyped(TextBlock block)
+    private static string AsTyped(TextBlock block, string headingMark)
     {
-        var exact = Heading().Replace(block.Markdown, "## ");
+        var exact = Heading().Replace(block.Markdown, headingMark);
 
         // An item that stands alone shows its marker as it is written, and the author saw a full stop.
         exact = BracketMarker().Replace(exact, "$1. ");

@@ -30,6 +30,10 @@ internal static class HtmlStyle
         element.GetAttribute("role") == "heading" || element.ClassList.Contains("MsoTitle")
             || element.FirstElementChild?.FirstElementChild?.GetAttribute("data-ccp-parastyle") == "Title";
 
+    /// <summary>The level of a heading, from 1. A title counts as one of the highest level.</summary>
+    public static int HeadingLevel(IElement heading) =>
+        heading.LocalName is ['h', var digit] ? digit - '0' : Number(heading.GetAttribute("aria-level")) ?? 1;
+
     /// <summary>The level that a list item names, from 1. Word in the browser, Google Docs and Quill do that instead of nesting it.</summary>
     public static int? ListLevel(IElement item)
     {

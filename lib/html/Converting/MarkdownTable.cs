@@ -40,8 +40,16 @@ internal static class MarkdownTable
         return plain.Any() ? new(string.Join('\n', lines), string.Join('\n', plain)) : null;
     }
 
-    private static bool IsHead(IElement[] row) => row.All(it => it.LocalName == "th" || it.ParentElement?.ParentElement?.LocalName == "thead"
-        || (it.Children is [{ LocalName: "b" or "strong" } bold] && bold.TextContent.Trim() == it.TextContent.Trim()));
+    private static bool IsHead(IElement[] row) =>
+        row.All(it => it.LocalName == "th" || it.ParentElement?.ParentElement?.LocalName == "thead" || HasOnlyBoldText(it));
+
+    /// <summary>Word puts paragraphs around the bold text, and the corner of a table is often empty.</summary>
+    private static bool HasOnlyBoldText(INode node) => node switch
+    {
+        IText text => string.IsNullOrWhiteSpace(text.Data),
+        IElement { LocalName: "b" or "strong" } => true,
+        _ => node.ChildNodes.All(HasOnlyBoldText),
+    };
 
     private static TextBlock Cell(IElement cell, Uri? at)
     {

@@ -38,6 +38,7 @@ internal sealed partial class MarkdownText(Uri? at)
     private Stack<(IElement Item, int Level, string Prefix)> _openItems = new();
 
     private string? _mark;
+    private int _headingLevel;
     private int _struck;
 
     /// <summary>True within preformatted text, whose line breaks readers see.</summary>
@@ -124,6 +125,8 @@ internal sealed partial class MarkdownText(Uri? at)
                 break;
             case "h1" or "h2" or "h3" or "h4" or "h5" or "h6":
             case "p" or "div" when HtmlStyle.IsHeading(element):
+                End();
+                _headingLevel = HtmlStyle.HeadingLevel(element);
                 Block(element, "### ", depth);
                 break;
             case "p" when ListLabels.IsInText(element) && _mark is null:
@@ -369,7 +372,7 @@ internal sealed partial class MarkdownText(Uri? at)
     private void Add(string[] lines, string plain)
     {
         var first = _mark is null ? _prefix : _mark == "### " ? _prefix + _mark : _mark;
-        _blocks.Add(new(first + string.Join($"\n{_prefix}", lines), plain));
+        _blocks.Add(new(first + string.Join($"\n{_prefix}", lines), plain) { HeadingLevel = _mark == "### " ? _headingLevel : 0 });
         _openItems.Clear();
         _mark = null;
     }

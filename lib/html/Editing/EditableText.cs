@@ -60,7 +60,7 @@ public sealed partial class EditableText
     {
         var markdown = ClipboardText.Markdown(html) ?? "";
 
-        // Pasted headings get one level. One that was only corrected keeps its own.
+        // The conversion gives a lone heading level 2. One that was only corrected keeps its own.
         return Heading().Match(html) is { Success: true, Groups: var groups } && markdown.StartsWith("## ", StringComparison.Ordinal)
             ? new string('#', groups["level"].Value[0] - '0') + markdown[2..] : markdown;
     }

@@ -1,6 +1,7 @@
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Texts;
 using NetworkBackend.Web.Desk.Responses;
+using NetworkBackend.Web.Desk.Versions;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -19,5 +20,16 @@ public class ShowingChangedParagraphs
         var runs = ChangedParagraphs.Of(Difference.Runs(Before, after));
 
         Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
+    }
+
+    [Fact]
+    public void a_changed_cell_is_shown_with_its_row()
+    {
+        var runs = ChangedParagraphs.Of(Difference.Runs(Table(502), Table(520)));
+
+        Assert.Equal("Hamar | 502520 | fast", string.Concat(runs.Select(it => it.Text)).Trim());
+
+        static string Table(int amount) =>
+            ReadableChanges.Lines($"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |");
     }
 }

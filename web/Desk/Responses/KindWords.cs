@@ -201,16 +201,9 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Would you like to join? Ask one of these centres:"]);
 
     /// <summary>The titles of the sections that a text without questions begins with.</summary>
-    public ImmutableArray<string> FirstSections => kind switch
-    {
-        JointTextKind.OpEd => [words["Kronikken", "Kronikken", "The op-ed"]],
-        JointTextKind.OralHearing =>
-        [
-            words["Dette vil vi si", "Dette vil vi seie", "What we will say"],
-            words["Dette ber vi om", "Dette ber vi om", "What we ask for"],
-        ],
-        _ => [words.FirstSection],
-    };
+    public ImmutableArray<string> FirstSections => kind == JointTextKind.OralHearing
+        ? [DraftTitle.Of(kind, words.Language), words["Dette ber vi om", "Dette ber vi om", "What we ask for"]]
+        : [DraftTitle.Of(kind, words.Language)];
 
     public string StateOf(ResponseView response) => (kind, response.State) switch
     {

@@ -57,7 +57,6 @@ internal static class ResponseWords
         public string DoNotSend => words["Ikke send svaret", "Ikkje send svaret", "Do not send the response"];
         public string WrittenIn => words["Språk", "Språk", "Language"];
         public string BeginResponse => words["Begynn å skrive", "Start å skrive", "Start writing"];
-        public string FirstSection => words["Svaret vårt", "Svaret vårt", "Our response"];
         public string TextIsLocked => words["Teksten låses", "Teksten blir låst", "The text is locked on"];
         public string CommentsEnd => words[
             "Siste dag for forslag og kommentarer",

@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using NetworkBackend.Html;
+using NetworkBackend.Html.Reading;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Versions;
 
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>Shows changes of a text as people read it.</summary>
-internal static class ReadableChanges
+internal static partial class ReadableChanges
 {
     extension(IVersionQueries queries)
     {
@@ -16,10 +18,16 @@ internal static class ReadableChanges
 
         /// <summary>The same for two texts.</summary>
         public Task<ImmutableArray<DifferenceRun>> CompareAsRead(string before, string after, CancellationToken cancellation) =>
-            (HtmlSanitizer.PlainOfMarkdown(before), HtmlSanitizer.PlainOfMarkdown(after)) is var (was, now) && was != now
+            (Lines(before), Lines(after)) is var (was, now) && was != now
                 ? queries.Compare(was, now, cancellation) : queries.Compare(before, after, cancellation);
     }
 
+    /// <summary>The plain text. A row of a table is one line, because a changed figure means nothing without its row.</summary>
+    public static string Lines(string markdown) => PlainTextRenderer.Of(CellBorder().Replace(HtmlSanitizer.OfMarkdown(markdown), " | "));
+
     private static string Without(RunKind kind, ImmutableArray<DifferenceRun> changes) =>
         string.Concat(changes.Where(it => it.Kind != kind).Select(it => it.Text));
+
+    [GeneratedRegex(@"</t[dh]>\s*<t[dh]\b[^>]*>")]
+    private static partial Regex CellBorder();
 }

@@ -70,9 +70,9 @@ internal static class MarkdownBlocks
 
     private static IEnumerable<string> Table(Grid grid) =>
     [
-        Row(grid.Rows[0].Select(MarkdownInlines.InACell)),
+        Row(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.InACell(it) : "")),
         Row(grid.Rows[0].Select(_ => "---")),
-        .. grid.Rows.Skip(1).Select(row => Row(row.Select(MarkdownInlines.InACell))),
+        .. grid.Body.Select(row => Row(row.Select(MarkdownInlines.InACell))),
     ];
 
     private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";

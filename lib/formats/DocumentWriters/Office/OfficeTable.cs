@@ -25,9 +25,9 @@ internal sealed class OfficeTable(OfficeInlines words)
         [
             new Table(
             [
-                Properties(grid.Caption, layout.Right, widths.Sum()),
+                Properties(grid.Caption, grid.HasHeader, layout.Right, widths.Sum()),
                 new TableGrid(widths.Select(it => new GridColumn { Width = Text(it) })),
-                .. grid.Rows.Select((row, index) => Row(Fitted(row), widths, index == 0)),
+                .. grid.Rows.Select((row, index) => Row(Fitted(row), widths, grid.HasHeader && index == 0)),
             ]),
             OfficeParagraphs.Of("AfterTable", ""),
         ];
@@ -41,14 +41,14 @@ internal sealed class OfficeTable(OfficeInlines words)
         ? row
         : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new Words(" ")))]];
 
-    private static TableProperties Properties(string? caption, int right, int width) => new(new OpenXmlElement?[]
+    private static TableProperties Properties(string? caption, bool hasHeader, int right, int width) => new(new OpenXmlElement?[]
     {
         new TableStyle { Val = "ResponseTable" },
         new TableWidth { Width = Text(width), Type = TableWidthUnitValues.Dxa },
         right > 0 ? new TableIndentation { Width = right, Type = TableWidthUnitValues.Dxa } : null,
         new TableLayout { Type = TableLayoutValues.Fixed },
-        new TableLook { Val = "0020", FirstRow = true, LastRow = false, FirstColumn = caption is not null, LastColumn = false, NoHorizontalBand = true,
-            NoVerticalBand = true },
+        new TableLook { Val = hasHeader ? "0020" : "0000", FirstRow = hasHeader, LastRow = false, FirstColumn = caption is not null,
+            LastColumn = false, NoHorizontalBand = true, NoVerticalBand = true },
         caption is null ? null : new TableCaption { Val = caption },
     }.OfType<OpenXmlElement>());
 

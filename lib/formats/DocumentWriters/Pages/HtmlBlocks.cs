@@ -98,13 +98,17 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
             Line("caption", none, [new Words(caption)]);
         }
 
-        page.Open("thead", none);
-        Row(grid.Rows[0].Select(it => ("th", "col", it)));
-        page.Close("thead");
-        if (grid.Rows.Length > 1)
+        if (grid.HasHeader)
+        {
+            page.Open("thead", none);
+            Row(grid.Rows[0].Select(it => ("th", "col", it)));
+            page.Close("thead");
+        }
+
+        if (!grid.Body.IsEmpty)
         {
             page.Open("tbody", none);
-            foreach (var row in grid.Rows.Skip(1))
+            foreach (var row in grid.Body)
             {
                 Row(row.Select((it, column) => grid.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)));
             }

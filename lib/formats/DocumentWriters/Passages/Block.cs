@@ -17,8 +17,14 @@ internal sealed record Listing(bool Ordered, int Start, bool Loose, ImmutableArr
 
 internal sealed record CodeBlock(string Text) : Block;
 
-/// <summary>A table whose first row is its header. With a caption, the first cell of each row is a row header.</summary>
-internal sealed record Grid(string? Caption, ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Rows) : Block;
+/// <summary>A table. With a caption, the first cell of each row is a row header.</summary>
+internal sealed record Grid(string? Caption, ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Rows) : Block
+{
+    /// <summary>True if the first row is the header.</summary>
+    public bool HasHeader { get; init; } = true;
+
+    public ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Body => HasHeader ? Rows[1..] : Rows;
+}
 
 internal sealed record Rule : Block;
 

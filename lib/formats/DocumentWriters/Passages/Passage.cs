@@ -85,7 +85,14 @@ internal sealed class Passage(int above, string anchor)
     {
         var rows = table.QuerySelectorAll("tr").Select(row => row.Children.Select(it => Line.Of(it.ChildNodes)).ToImmutableArray()).Where(it => it.Length > 0)
             .ToArray();
-        return rows.Length == 0 ? [] : [new Grid(null, [.. rows.Select(row => Filled(row, rows.Max(it => it.Length)))])];
+        if (rows.Length == 0)
+        {
+            return [];
+        }
+
+        var columns = rows.Max(it => it.Length);
+        var hasHeader = table.QuerySelector("thead, tr:first-child > th") is not null;
+        return [new Grid(Caption: null, [.. rows.Select(row => Filled(row, columns))]) { HasHeader = hasHeader }];
     }
 
     private static ImmutableArray<ImmutableArray<Inline>> Filled(ImmutableArray<ImmutableArray<Inline>> row, int columns) =>

@@ -22,7 +22,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [Fact]
     public void puts_a_texts_own_headings_below_its_own() =>
         Assert.Equal(
-            ["h1 T", "h2 Innhold", "h2 1. Tekst", "h3 En", "h4 To", "h3 Tre", "h4 Fire", "h2 Hvem som står bak"],
+            ["h1 T", "h2 Innhold", "h2 Tekst", "h3 En", "h4 To", "h3 Tre", "h4 Fire", "h2 Hvem som står bak"],
             Headings(MarkdownExport.Of(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" })));
 
     [Fact]
@@ -98,7 +98,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
                 Verdicts = [AResponse.Verdict(name, ResponseVerdict.Dissent, "y"), AResponse.Verdict(name, ResponseVerdict.Sign)] }));
 
         Assert.Equal(
-            [shown, "Innhold", $"1. {shown}", "Hvem som står bak", "Dissens", $"Dissens fra {shown}"],
+            [shown, "Innhold", shown, "Hvem som står bak", "Dissens", $"Dissens fra {shown}"],
             page.QuerySelectorAll("h1, h2, h3").Select(it => it.TextContent));
         Assert.Equal($"{shown}|Signerer|12. januar 2027",
             string.Join("|", page.QuerySelectorAll("table tr").ElementAt(1).Children.Select(it => it.TextContent)));

@@ -28,6 +28,10 @@ public class PastingFromOtherPrograms
     [InlineData("<ul><li aria-level='1'>A<ul><li aria-level='2'>B</li></ul></li></ul>", "- A\n  - B")]
     [InlineData("<ol><li>A</li><li class='ql-indent-1'>B</li><li>C</li></ol>", "1. A\n   1. B\n2. C")]
     [InlineData("<ul><li></li><ul><li>B</li></ul></ul>", "- B")]
+    [InlineData("<h1>A</h1><h2>B</h2><h3>C</h3><h1>D</h1>", "## A\n\n### B\n\n#### C\n\n## D")]
+    [InlineData("<h5>A</h5><h3>B</h3><h1></h1>", "### A\n\n## B")]
+    [InlineData("<p role=heading aria-level=1>A<p role=heading aria-level=2>B", "## A\n\n### B")]
+    [InlineData("<table><tr><td><p>&nbsp;<td><p><b><span>Kr</span></b><o:p></o:p><tr><td>Hamar<td>5</table>", "| | **Kr** |\n|---|---|\n| Hamar | 5 |")]
     public void keeps_its_shape(string html, string typed) => Assert.Equal(typed, ClipboardText.Markdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>"));
 
     [Fact]
