@@ -76,8 +76,8 @@ internal static class ConsultationWords
             { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
-                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Day(it.Deadline, words, at.Now)}",
-            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Day(it.Deadline, words, at.Now)}",
+                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Deadline(it.Deadline, words, at.Now)}",
+            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Deadline(it.Deadline, words, at.Now)}",
         };
 
         public string Of(Verdict verdict, bool exceptsSections, bool leadFinishes) => verdict switch

@@ -79,8 +79,8 @@ internal static class JointTextWords
         public string DatesOf(ConsultationView text, SiteContext at)
         {
             var kind = words.Of(text.Profile.Kind);
-            var deadline = LastDay(text.Deadline);
-            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {LastDay(due)}" : "";
+            var deadline = NorwegianDates.Deadline(text.Deadline, words, at.Now);
+            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.Deadline(due, words, at.Now)}" : "";
             var held = text.Profile.HeldAt is { } time ? $"{kind} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kind;
             var isSubmitted = text.Response == ResponseState.Submitted;
             return text.Profile.Kind switch
@@ -92,10 +92,6 @@ internal static class JointTextWords
                 JointTextKind.OralHearing => $"{held}. {words.DeadlineToTakePart}: {deadline}{notes}",
                 _ => $"{words.Deadline} {deadline}",
             };
-
-            string LastDay(DateTimeOffset end) => NorwegianDates.Local(end) is { Hour: 23, Minute: 59 }
-                ? NorwegianDates.Day(end, words, at.Now)
-                : NorwegianDates.DayAndTime(end, words, at.Now);
         }
     }
 }

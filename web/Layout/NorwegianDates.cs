@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Calendars;
 using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Layout;
@@ -37,6 +38,13 @@ public static class NorwegianDates
     /// <summary>Formats a date and time, e.g. "torsdag 4. mars kl. 18" or "torsdag 4. mars kl. 18.30".</summary>
     public static string DayAndTime(DateTimeOffset at, SiteWords words, DateTimeOffset now) =>
         $"{Weekday(Local(at), words)} {Day(at, words, now)} {words.AtClock} {Clock(Local(at), words)}";
+
+    /// <summary>Formats a deadline: "4. mars" for the end of that day, and otherwise "torsdag 4. mars kl. 8".</summary>
+    public static string Deadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
+    {
+        var (day, hour) = WrittenDeadline.Of(Local(at));
+        return hour is null ? Day(day.ToDateTime(TimeOnly.MinValue), Local(now).Year, words) : DayAndTime(at, words, now);
+    }
 
     /// <summary>Formats a time range, e.g. "torsdag 4. mars kl. 18–20.30".</summary>
     public static string Span(DateTimeOffset from, DateTimeOffset to, SiteWords words, DateTimeOffset now) =>

@@ -8,6 +8,7 @@ using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
 using NetworkBackend.Api.Selections;
+using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
 using NetworkBackend.Selections;
 using NetworkBackend.Web.Consultations;
@@ -62,8 +63,11 @@ internal sealed class ConsultationCalendar : IEndpoints
         if (consultation.Deadline != profile.HeldAt)
         {
             // A deadline fills its day, because nobody sees an entry at 23:59. Noon is in the next day also when clocks change.
-            var nextNoon = consultation.Deadline - NorwegianDates.Local(consultation.Deadline).TimeOfDay + TimeSpan.FromHours(36);
-            yield return Entry("deadline", at.Words.DeadlineOf(profile.Kind), consultation.Deadline) with { Ends = nextNoon, IsWholeDays = true };
+            var (day, hour) = WrittenDeadline.Of(NorwegianDates.Local(consultation.Deadline));
+            var midnight = NorwegianDates.Midnight(day.ToDateTime(TimeOnly.MinValue));
+            var clock = hour is { } due ? $" {at.Words.AtClock} {NorwegianDates.Clock(due, at.Words)}" : "";
+            var entry = Entry("deadline", at.Words.DeadlineOf(profile.Kind) + clock, midnight.AddHours(12));
+            yield return entry with { Ends = midnight.AddHours(36), IsWholeDays = true };
         }
 
         if (profile.HeldAt is { } heldAt)

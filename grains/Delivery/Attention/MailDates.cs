@@ -1,4 +1,5 @@
 using System.Globalization;
+using NetworkBackend.Calendars;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Texts;
 
@@ -14,6 +15,12 @@ internal static class MailDates
 
     public static string Time(DateTimeOffset at, Phrases say) =>
         $"{Day(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";
+
+    public static string Deadline(DateTimeOffset at, Phrases say)
+    {
+        var (day, hour) = WrittenDeadline.Of(Oslo.Local(at).DateTime);
+        return hour is null ? Day(day, say) : Time(at, say);
+    }
 
     public static string Span(DateTimeOffset starts, DateTimeOffset ends, Phrases say)
     {

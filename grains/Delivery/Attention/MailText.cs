@@ -23,7 +23,7 @@ internal static class MailText
         foreach (var task in tasks)
         {
             var before = task.Type == WaitingTypes.HearingMoved ? "" : say["innen ", "innan ", "by "];
-            var deadline = task.Deadline is { } at ? $" ({before}{MailDates.Day(at, say)})" : "";
+            var deadline = task.Deadline is { } at ? $" ({before}{MailDates.Deadline(at, say)})" : "";
             text.AppendLine(CultureInfo.InvariantCulture, $"{JointTextSteps.Of(task, say) ?? StepOf(task.Type, say)}{OnOneLine(task.TitleIn(language))}{deadline}").AppendLine(
                 CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
         }

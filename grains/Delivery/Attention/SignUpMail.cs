@@ -191,7 +191,7 @@ internal static class SignUpMail
         var isHalted = schedule.IsHalted;
         if (registration.OfferExpires is { } answer)
         {
-            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Time(answer, say)}.";
+            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Deadline(answer, say)}.";
         }
 
         if (type is LostLink or NewLink && registration.State == RegistrationState.Cancelled)
@@ -206,7 +206,7 @@ internal static class SignUpMail
 
         if (type == Reshaped && registration.ChooseUntil is { } choose)
         {
-            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Time(choose, say)}.";
+            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Deadline(choose, say)}.";
         }
 
         if (!isHalted && schedule.Untold.Aspects != ScheduleAspects.None)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using NetworkBackend.Calendars;
 using NetworkBackend.Consultations;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Exports.Passages;
@@ -50,9 +51,15 @@ internal static class ResponseDocumentModel
         (wording.To, response.Issuer),
         (wording.Reference, response.Reference),
         response.Day.Submitted ? (wording.Date, wording.Day(Oslo.DayOf(response.Day.At)))
-            : (wording.Deadline, wording.Moment(Oslo.DayOf(response.Day.At), Oslo.TimeOf(response.Day.At))),
+            : (wording.Deadline, Deadline(response.Day.At, wording)),
         (wording.SignedBy, response.AreSignersSenders ? "" : Signers(response, wording)),
     ];
+
+    private static string Deadline(DateTimeOffset at, Wording wording)
+    {
+        var (day, hour) = WrittenDeadline.Of(Oslo.Local(at).DateTime);
+        return hour is { } time ? wording.Moment(day, time) : wording.Day(day);
+    }
 
     /// <summary>The signers' names or their number. Neither hides that some signed only with a reservation or an exception.</summary>
     private static string Signers(ExportedResponse response, Wording wording)

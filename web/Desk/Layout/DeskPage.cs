@@ -100,6 +100,9 @@ public abstract class DeskComponent : ComponentBase
     /// <summary>Formats a date and time.</summary>
     protected string DayAndTime(DateTimeOffset at) => NorwegianDates.DayAndTime(at, At.Site.Words, At.Site.Now);
 
+    /// <summary>Formats a deadline, with its hour unless it is the end of a day.</summary>
+    protected string Deadline(DateTimeOffset at) => NorwegianDates.Deadline(at, At.Site.Words, At.Site.Now);
+
     /// <summary>Formats a date.</summary>
     protected string Day(DateTimeOffset at) => NorwegianDates.Day(at, At.Words, At.Site.Now);
 }

@@ -21,19 +21,19 @@ internal static class ConsultationForm
         var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
         var form = new Form<ConsultationProfile>(profile) { Version = stored?.Revision ?? 0, Stream = ("consultation", $"{stored?.Id}") };
         var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with { IsRequired = profile.HeldAt is not null };
-        var day = Field.Date(words.For(kind).AskDeadline, "frist", deadline) with { IsRequired = !isOral };
+        var due = DeadlineFields.Main.Inputs(words.For(kind).AskDeadline, deadline, isRequired: !isOral, words);
         if (stored?.Response == ResponseState.Submitted)
         {
             // The rest is in the submitted file.
-            return WithNetwork(isOral ? form.Add(time).Add(day) : form);
+            return WithNetwork(isOral ? form.Add(time).AddEach(due) : form);
         }
 
-        var notes = Field.Date(at.Site.Words.DeadlineForNotes, "notatfrist", profile.NotesDue);
+        var notes = DeadlineFields.Notes.Inputs(at.Site.Words.DeadlineForNotes, profile.NotesDue, isRequired: profile.NotesDue is not null, words);
         form.Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
             .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
             .Add(isOral ? time : null)
-            .Add(day)
-            .Add(isOral ? notes with { IsRequired = profile.NotesDue is not null } : null);
+            .AddEach(due)
+            .AddEach(isOral ? notes : []);
         if (kind != JointTextKind.OpEd)
         {
             form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Calendars;
 using NetworkBackend.Callers;
@@ -136,11 +135,16 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, ConsultationFormModel model, CancellationToken cancellation)
     {
         var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
+        if (DeadlineFields.Main.HasUnusableHour(request) || DeadlineFields.Notes.HasUnusableHour(request))
+        {
+            return DeskWords.Unreadable(request.At.Words.GiveDayAndHour);
+        }
+
         var isOral = model.Kind == JointTextKind.OralHearing;
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
-        var notesDue = DeadlineIn(request, profile.NotesDue, "notatfrist");
+        var notesDue = DeadlineFields.Notes.Read(request, profile.NotesDue);
         Moment? settled = model.Hearing is { Response: ResponseState.Submitted } sent ? new(sent.Deadline, null) : null;
-        if ((DeadlineIn(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled)) is not { } deadline)
+        if ((DeadlineFields.Main.Read(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled)) is not { } deadline)
         {
             return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
         }
@@ -171,12 +175,6 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             : await consultation.Discover(request.Command(), added, cancellation);
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/svar/{it.Id}", "lagret"));
     }
-
-    /// <summary>Returns the last minute of the chosen day; the known deadline, if it is on that day.</summary>
-    private static Moment? DeadlineIn(DeskRequest it, DateTimeOffset? known = null, string field = "frist") =>
-        !DateTime.TryParseExact(it.Text(field), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? null
-        : known is { } same && NorwegianDates.Local(same).Date == day ? new Moment(same, null)
-        : new Moment(null, day.AddHours(23).AddMinutes(59));
 
     /// <summary>A centre's own list has every kind.</summary>
     private Task<ImmutableArray<ConsultationView>> All(DeskRequest it, ConsultationState? state, OrganisationId? centre, CancellationToken cancellation)

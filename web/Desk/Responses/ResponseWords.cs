@@ -10,6 +10,18 @@ internal static class ResponseWords
     {
         public KindWords For(JointTextKind kind) => new(words, kind);
         public string WhenIsHearing => words["Når er høringen?", "Når er høyringa?", "When is the hearing?"];
+        public string HourOfDeadline => words[
+            "Klokkeslett, hvis fristen har et",
+            "Klokkeslett, om fristen har eit",
+            "Time of day, if the deadline has one"];
+        public string HourForNotes => words[
+            "Klokkeslett for notatet, hvis fristen har et",
+            "Klokkeslett for notatet, om fristen har eit",
+            "Time of day for the notes, if the deadline has one"];
+        public string GiveDayAndHour => words[
+            "Velg en dato og et klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
+            "Vel ein dato og eit klokkeslett som 08:00, eller la klokkeslettet stå tomt.",
+            "Choose a date and a time such as 08:00, or leave the time empty."];
         public string GiveTimeOrDeadline => words[
             "Skriv når høringen er, eller fristen for å be om å delta.",
             "Skriv når høyringa er, eller fristen for å be om å delta.",
