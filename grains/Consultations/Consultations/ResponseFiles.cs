@@ -112,7 +112,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             it.Language, TitleOf(of), of.Profile.Issuer, of.Profile.Reference ?? "", LeadOf(it, name), day,
             [.. parts.Select(section => new ResponseSection(places[section.Number], section.Title, bodies[section.Stored]))],
             [.. shown.Select(verdict => new OrganisationVerdict(
-                name[verdict.Centre], Word(verdict.Verdict, it.LeadFinishes), verdict.At,
+                name[verdict.Centre], Word(verdict.Verdict, it.Rules), verdict.At,
                 [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
                 verdict.TextHash is { } words ? bodies[words] : "")
             {
@@ -121,7 +121,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             })])
         {
             Sender = sender,
-            AreSignersSenders = it.LeadFinishes && !it.IsLeadSender,
+            AreSignersSenders = it.Rules.SignersReplaceSender && !it.IsLeadSender,
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
@@ -142,12 +142,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         _ => ExportFormat.Docx,
     };
 
-    private static ResponseVerdict Word(Verdict verdict, bool leadFinishes) => verdict switch
+    private static ResponseVerdict Word(Verdict verdict, JointTextRules rules) => verdict switch
     {
         Verdict.Sign => ResponseVerdict.Sign,
         Verdict.SignExcept => ResponseVerdict.SignExcept,
         Verdict.Dissent => ResponseVerdict.Dissent,
-        Verdict.Abstain when leadFinishes => ResponseVerdict.Decline,
+        Verdict.Abstain when rules.PrintsAbstentionAsNo => ResponseVerdict.Decline,
         Verdict.Abstain => ResponseVerdict.Abstain,
         _ => ResponseVerdict.NoComment,
     };
