@@ -39,8 +39,9 @@ internal static class ConsultationWords
         public string WhatBecameOfIt => words[
             "Dette skjedde med forslagene", "Dette skjedde med forslaga", "What came of our proposals"];
         public string NotYetAnswered => words[
-            "Vi har ikke svart ennå", "Vi har ikkje svart enno", "We have not responded yet"];
-        public string NotAnswered => words["Vi svarte ikke sammen", "Vi svarte ikkje saman", "We did not respond together"];
+            "Vi har ikke lagt ut noe svar ennå", "Vi har ikkje lagt ut noko svar enno", "We have published no response yet"];
+        public string NotAnswered => words[
+            "Vi har ikke lagt ut noe felles svar", "Vi har ikkje lagt ut noko felles svar", "We have published no joint response"];
         public string PublishedByIssuer => words[
             "Svaret på nettsiden til dem som spurte",
             "Svaret på nettsida til dei som spurde",

@@ -53,6 +53,12 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// <summary>Ends a party's verdict and access. For its own leaders. The quorum stays the same.</summary>
     [Alias("leave")] Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation);
 
+    /// <summary>
+    /// Says who leads the response to a public hearing, until it is submitted. For staff of every centre. A refusal does not
+    /// say whether there is a response.
+    /// </summary>
+    [Alias("lead")] Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation);
+
     /// <summary>Makes a participating centre the lead. For the lead and the operator.</summary>
     [Alias("hand-over")] Task<Outcome<ResponseView>> HandOver(Command command, OrganisationId lead, CancellationToken cancellation);
 

@@ -33,6 +33,17 @@ internal sealed partial class ConsultationGrain
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation) =>
         (await Record(command, it => it.Leave(command.By, party), AppendExtras.None, cancellation)).Refusal;
 
+    public async Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation)
+    {
+        if (Unknown(by) is { } unknown)
+        {
+            return unknown;
+        }
+
+        var isOfCentre = by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
+        return Journal.Durable.State.Response.LeadShownTo(by, isOfCentre);
+    }
+
     public async Task<Outcome<ResponseView>> HandOver(Command command, OrganisationId lead, CancellationToken cancellation)
     {
         var facts = await Facts([lead], cancellation);

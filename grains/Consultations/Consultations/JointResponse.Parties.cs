@@ -98,6 +98,18 @@ internal sealed partial record JointResponse
             _ => new SpeakersChosen([.. speakers.Distinct()]),
         };
 
+    /// <summary>After the submission, only the letter names parties, and it can leave the lead out.</summary>
+    public Outcome<ResponseLead> LeadShownTo(Caller by, bool isOfCentre)
+    {
+        var mayKnow = isOfCentre || by.IsOperator;
+        if (!mayKnow || Kind == JointTextKind.OpEd || State == ResponseState.Submitted)
+        {
+            return ConsultationRefusals.NoResponse;
+        }
+
+        return new ResponseLead(IsBegun ? Lead : null, State == ResponseState.Abandoned);
+    }
+
     public ImmutableArray<PartyChange> UnseenBy(OrganisationId party) =>
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 

@@ -19,6 +19,9 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <param name="Others">Other open consultations.</param>
 public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own, ImmutableArray<ConsultationView> Others)
 {
+    /// <summary>Who leads the responses to the other consultations, as far as the caller may know.</summary>
+    public ImmutableDictionary<ConsultationId, ResponseLead?> Leads { get; init; } = ImmutableDictionary<ConsultationId, ResponseLead?>.Empty;
+
     /// <summary>The query that passes on the network from whose page somebody came.</summary>
     public string NetworkQuery { get; init; } = "";
 
@@ -95,7 +98,20 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             [.. active.Where(hearing => hearing.State != ConsultationState.Closed).OrderBy(hearing => hearing.Deadline),
                 .. active.Where(hearing => hearing.State == ConsultationState.Closed)],
             [.. open.Concat(found).Where(hearing => own.All(other => other.Id != hearing.Id)).OrderBy(hearing => hearing.Deadline)]);
-        return await renderer.Desk<ConsultationsPage>(it.At, all with { NetworkQuery = NetworkChoice.QueryOf(it) });
+        var leads = await Leads(it.By, all.Others, cancellation);
+        return await renderer.Desk<ConsultationsPage>(it.At, all with { NetworkQuery = NetworkChoice.QueryOf(it), Leads = leads });
+    }
+
+    private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> Leads(
+        Caller by, ImmutableArray<ConsultationView> hearings, CancellationToken cancellation)
+    {
+        var leads = ImmutableDictionary.CreateBuilder<ConsultationId, ResponseLead?>();
+        foreach (var hearing in hearings.Where(it => it.State == ConsultationState.Open))
+        {
+            leads[hearing.Id] = (await grains.Consultation(hearing.Id).Lead(by, cancellation)).Value;
+        }
+
+        return leads.ToImmutable();
     }
 
     /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>

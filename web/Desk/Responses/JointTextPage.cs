@@ -45,6 +45,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     private async Task<ManageResponseModel> BeforeStart(
         DeskRequest request, ConsultationView hearing, CancellationToken cancellation) => new(hearing, Response: null)
     {
+        Lead = (await grains.Consultation(hearing.Id).Lead(request.By, cancellation)).Value,
         Networks = await LabelFields.Choice(request, hearing.Profile, cancellation),
         Coordinators = hearing.Response is null ? await Coordinators(request, cancellation) : [],
     };

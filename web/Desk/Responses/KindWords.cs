@@ -193,12 +193,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "De er ikkje med på å førebu denne høyringa.",
             "You are not among those who prepare for this hearing."]);
 
-    public string AskToBegin => IfOral(
-        words.AskToBegin,
-        words[
-            "Vil dere være med? Spør et av disse sentrene:",
-            "Vil de vere med? Spør eitt av desse sentera:",
-            "Would you like to join? Ask one of these centres:"]);
+    public string AskToBegin => IfOral(words.AskToBegin, words.AskOneOfThese);
 
     /// <summary>The titles of the sections that a text without questions begins with.</summary>
     public ImmutableArray<string> FirstSections => kind == JointTextKind.OralHearing

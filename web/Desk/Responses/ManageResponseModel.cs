@@ -29,6 +29,9 @@ public sealed record ManageResponseModel(ConsultationView Hearing, ResponseView?
     /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
     public ImmutableArray<OrganisationId> Coordinators { get; init; } = [];
 
+    /// <summary>Who leads a text that the caller cannot read; null if the caller may not know whether there is one.</summary>
+    public ResponseLead? Lead { get; init; }
+
     /// <summary>The networks that a text can begin with.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 

@@ -9,6 +9,35 @@ internal static class PartyWords
     extension(DeskWords words)
     {
         public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "leads the work"];
+        public string WhoLeads(string centre, bool hasGivenUp) => hasGivenUp
+            ? words[
+                $"{centre} begynte på et felles svar, men arbeidet er gitt opp",
+                $"{centre} byrja på eit felles svar, men arbeidet er gitt opp",
+                $"{centre} began a joint response, but the work was given up"]
+            : words[
+                $"{centre} leder arbeidet med et felles svar",
+                $"{centre} leier arbeidet med eit felles svar",
+                $"{centre} leads the work on a joint response"];
+        public string AskToJoin => words[
+            "Vil dere være med? Ring eller skriv til dem, så kan de ta dere med. Da får dere lese teksten.",
+            "Vil de vere med? Ring eller skriv til dei, så kan dei ta dykk med. Då får de lese teksten.",
+            "Would you like to join? Ring or write to them, and they can add you. You can then read the text."];
+        public string AskToResume => words[
+            "Vil dere svare likevel? Spør om de kan ta opp arbeidet igjen, og ta dere med.",
+            "Vil de svare likevel? Spør om dei kan ta opp att arbeidet, og ta dykk med.",
+            "Would you still like to respond? Ask whether they can resume the work, and add you."];
+        public string YouHaveNoPart => words[
+            "Dere er ikke med på noe svar på denne høringen.",
+            "De er ikkje med på noko svar på denne høyringa.",
+            "You are not part of any response to this consultation."];
+        public string AskOneOfThese => words[
+            "Vil dere være med? Spør et av disse sentrene:",
+            "Vil de vere med? Spør eitt av desse sentera:",
+            "Would you like to join? Ask one of these centres:"];
+        public string OthersBeganFirst => words[
+            "Et annet senter har allerede begynt på et svar, så ingen er spurt om utkastet deres.",
+            "Eit anna senter har alt byrja på eit svar, så ingen er spurde om utkastet dykkar.",
+            "Another centre has already begun a response, so nobody was asked about your draft."];
         public string WhoElseTakesPart => words[
             "Hvem skal også være med?",
             "Kven skal òg vere med?",

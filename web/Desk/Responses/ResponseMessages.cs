@@ -119,9 +119,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "The section is deleted. You can bring it back at the bottom of the list."),
         new(
             "foreslatt",
-            "Forslaget er sendt til dem som leder arbeidet.",
-            "Forslaget er sendt til dei som leier arbeidet.",
-            "The suggestion is sent to the lead centre."),
+            "Forslaget er sendt. Alle som er med, kan lese det.",
+            "Forslaget er sendt. Alle som er med, kan lese det.",
+            "The suggestion is sent. Everybody who takes part can read it."),
     ];
 
     public ImmutableArray<DeskMessage> Refusals =>

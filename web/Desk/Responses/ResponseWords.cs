@@ -49,10 +49,10 @@ internal static class ResponseWords
             "What are the questions? One on each line"];
         public string GiveDate => words[
             "Skriv fristen som en dato.", "Skriv fristen som ein dato.", "Enter the deadline as a date."];
-        public string OthersAnswer => words[
-            "Andre sentre svarer på denne høringen.",
-            "Andre senter svarer på denne høyringa.",
-            "Other centres are responding to this consultation."];
+        public string OthersHaveAnswered => words[
+            "Andre sentre har gjort en felles tekst ferdig.",
+            "Andre senter har gjort ein felles tekst ferdig.",
+            "Other centres have finished a joint text."];
         public string AnswerTogether => words["Svar sammen", "Svar saman", "Respond together"];
         public string OtherOrganisations => words["Andre organisasjoner", "Andre organisasjonar", "Other organisations"];
         public string WaitsForAnswer => words[

@@ -19,9 +19,9 @@ internal static class SectionWords
         public string BringBack => words["Hent tilbake", "Hent tilbake", "Bring back"];
         public string SuggestChange => words["Foreslå endring", "Føreslå endring", "Suggest a change"];
         public string SuggestLead => words[
-            "Skriv teksten slik du mener den bør være. De som leder arbeidet, ser bare det du har endret.",
-            "Skriv teksten slik du meiner han bør vere. Dei som leier arbeidet, ser berre det du har endra.",
-            "Write the text as you think it should be. The lead centre sees only what you have changed."];
+            "Skriv teksten slik du mener den bør være. Alle som er med, ser det du har endret.",
+            "Skriv teksten slik du meiner han bør vere. Alle som er med, ser det du har endra.",
+            "Write the text as you think it should be. Everybody who takes part sees what you have changed."];
         public string TextIfAccepted => words[
             "Slik blir teksten med dette forslaget:",
             "Slik blir teksten med dette forslaget:",

@@ -30,6 +30,12 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
             return await page.Show(request, cancellation);
         }
 
+        var lead = (await text.Lead(request.By, cancellation)).Value?.Centre;
+        if (lead is not null && lead != request.Organisation)
+        {
+            return await page.Show(request.With(DeskWords.Unreadable(request.At.Words.OthersBeganFirst)), cancellation);
+        }
+
         var response = await ResponseIn(request, profile, cancellation);
         if (response.Asks)
         {
