@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
 using NetworkBackend.Html;
+using NetworkBackend.Members;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.PersonalData;
 using NetworkBackend.Web.Desk.Words;
@@ -54,7 +55,8 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
     private static async Task<NewResponse> ResponseIn(
         DeskRequest request, ConsultationProfile profile, CancellationToken cancellation)
     {
-        var others = request.Organisations("med");
+        var inNetworks = await WholeNetwork.TickedIn(request, cancellation);
+        ImmutableArray<OrganisationId> others = [.. request.Organisations("med").Union(inNetworks)];
         var language = request.Text("sprak") is "nn" or "en" ? request.Text("sprak") : "nb";
         var quorum = QuorumIn(request, parties: others.Length + 1);
         var networks = await LabelFields.Choice(request, profile, cancellation);

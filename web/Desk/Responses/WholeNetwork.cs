@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Web.Desk.Layout;
+using NetworkBackend.Web.Desk.Setup;
+
+namespace NetworkBackend.Web.Desk.Responses;
+
+/// <summary>A network whose centres a lead can ask with one tick.</summary>
+/// <param name="Id">The network.</param>
+/// <param name="Centres">Its other centres that have not closed down.</param>
+internal sealed record WholeNetwork(NetworkId Id, ImmutableArray<OrganisationId> Centres)
+{
+    public const string FieldName = "alle-i";
+
+    /// <summary>The running networks to which the organisation belongs.</summary>
+    public static async Task<ImmutableArray<WholeNetwork>> Offered(DeskContext at, CancellationToken cancellation)
+    {
+        var memberships = await at.Grains.NetworkQueries.MembershipsOf(at.Organisation!.Value, cancellation);
+        var own = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
+        var running = at.Site.Networks.Where(it => !it.IsClosed).Select(it => it.Id);
+        var networks = await Load(at, own.Intersect(running), cancellation);
+        return networks.RemoveAll(it => it.Centres.IsEmpty);
+    }
+
+    /// <summary>The centres of the ticked networks. A lead may ask any centre, so its own membership is not checked again.</summary>
+    public static async Task<IEnumerable<OrganisationId>> TickedIn(DeskRequest request, CancellationToken cancellation)
+    {
+        var ticked = request.At.Site.Networks.Select(it => it.Id).Where(it => request.Form[FieldName].Contains(it.Value));
+        return (await Load(request.At, ticked, cancellation)).SelectMany(it => it.Centres);
+    }
+
+    private static async Task<ImmutableArray<WholeNetwork>> Load(DeskContext at, IEnumerable<NetworkId> ids, CancellationToken cancellation)
+    {
+        var others = at.Site.Centres.Select(it => it.Id).Where(it => it != at.Organisation).ToArray();
+        List<WholeNetwork> networks = [];
+        foreach (var id in ids)
+        {
+            var members = await NetworkSetupPages.MembersOf(at.Grains, id, role: null, cancellation);
+            networks.Add(new(id, [.. others.Intersect(members.Select(it => it.Member))]));
+        }
+
+        return [.. networks];
+    }
+}
