@@ -42,8 +42,8 @@ internal static class ConsultationOperations
     public static Operation AddParty { get; } = Operation.Write(
         "addParty", "Adds a centre or a member organisation to the parties of a joint response.", "responses.write").For(editorsOfLead);
     public static Operation LeaveResponse { get; } = Operation.Write(
-        "leaveResponse", "Leaves a joint response, which ends the party's verdict and its access.", "verdicts.write", 204)
-        .For(Access.Of(Role.Leader, "the party that leaves") with { NotOperators = true });
+        "leaveResponse", "Leaves a joint response, or takes off a party that was asked by mistake.", "verdicts.write", 204)
+        .For(Access.Of(Role.Editor, "the response's lead, or the party that leaves (its leaders only)"));
     public static Operation HandOverResponse { get; } = Operation.Write(
         "handOverResponse", "Makes another participating centre the lead of a joint response.", "responses.write").For(editorsOfLead);
     public static Operation ChooseSpeakers { get; } = Operation.Write(

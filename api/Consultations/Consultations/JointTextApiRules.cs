@@ -34,6 +34,9 @@ internal static class JointTextApiRules
         A party can leave until the submission. Its texts and comments stay. `quorum` stays the same, even if it can no
         longer be reached; if the sign-off has ended, the rule is applied again. The lead has to hand over first. If the
         party owns the consultation, the lead becomes its owner.
+
+        Leaving ends the party's verdict and its access, and takes one of its leaders. The lead can take off a party that has
+        given no verdict, and written no section, amendment or comment. The other parties get no task about that.
         """);
 
     public static ApiRule HandingOver => new([ConsultationOperations.HandOverResponse], """

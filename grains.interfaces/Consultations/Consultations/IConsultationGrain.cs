@@ -50,8 +50,14 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     /// <summary>Adds a party, until the submission. For the lead. Idempotent.</summary>
     [Alias("add-party")] Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation);
 
-    /// <summary>Ends a party's verdict and access. For its own leaders. The quorum stays the same.</summary>
+    /// <summary>
+    /// Ends a party's verdict and access. For its own leaders, and for the lead until the party has answered or written anything.
+    /// The quorum stays the same.
+    /// </summary>
     [Alias("leave")] Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation);
+
+    /// <summary>Returns the parties that the caller can take off with <see cref="Leave"/>.</summary>
+    [Alias("removable-parties")] Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Says who leads the response to a public hearing, until it is submitted. For staff of every centre. A refusal does not

@@ -51,7 +51,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
     public async Task<string?> SubjectOf(Removal step, Phrases say, CancellationToken cancellation) => step.Kind switch
     {
         "role-removed" or "consent-ended" or "invitation-ended" or "organiser-left" or "partner-removed" or "party-left"
-            or "lead-handed-over" or "signature-withdrawn" or "succeeded-by" or "mention-declined" =>
+            or "party-taken-off" or "lead-handed-over" or "signature-withdrawn" or "succeeded-by" or "mention-declined" =>
             await NameOf(new(step.Parts[0]), cancellation),
         "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
         "days-closed" or "day-cancelled" or "closing-applies" =>

@@ -54,6 +54,10 @@ internal static class StepWording
             "Felles tekster som noen gikk ut av",
             "Felles tekstar som nokon gjekk ut av",
             "Joint texts that a party left"],
+        "party-taken-off" => say[
+            "Felles tekster som noen ble tatt ut av",
+            "Felles tekstar som nokon vart tekne ut av",
+            "Joint texts from which a party was taken off"],
         "lead-handed-over" =>
             say["Felles tekster med ny leder", "Felles tekstar med ny leiar", "Joint texts with a new lead"],
         "signature-withdrawn" =>

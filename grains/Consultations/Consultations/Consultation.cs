@@ -202,7 +202,18 @@ internal sealed partial record Consultation
 
     /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
-        Response.Leave(by, party).Then(_ => party == Owner ? new ConsultationTaken(Response.Lead) : Decision.AlreadySo);
+        Response.Leave(by, party).Then(_ => PassOnFrom(party));
+
+    /// <summary>The lead takes another party off. Anybody else can only leave.</summary>
+    public Decision<ConsultationEvent> RemoveParty(Caller by, OrganisationId party, ResponseAuthors authors)
+    {
+        if (by.Organisation == party || !by.MayEditFor(Response.Lead))
+        {
+            return Leave(by, party);
+        }
+
+        return Response.TakeOff(by, party, authors).Then(events => events.IsEmpty ? Decision.AlreadySo : PassOnFrom(party));
+    }
 
     /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
@@ -419,6 +430,9 @@ internal sealed partial record Consultation
 
     private static Refusal? CheckTime(Caller by, DateTimeOffset deadline, DateTimeOffset now) =>
         deadline <= now && !by.IsOperator ? ConsultationRefusals.DeadlinePast : null;
+
+    private Decision<ConsultationEvent> PassOnFrom(OrganisationId formerParty) =>
+        formerParty == Owner ? new ConsultationTaken(Response.Lead) : Decision.AlreadySo;
 }
 
 /// <summary>An automatic change.</summary>

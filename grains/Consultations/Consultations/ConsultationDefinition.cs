@@ -50,6 +50,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ConsultationRemovalSeen it => $"read why the network {it.Network} removed the consultation {id}",
         ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
         PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
+        PartyLeft { IsTakenOff: true } it => $"took {it.Party} off the parties of the response to {id}",
         PartyLeft it => $"left the response to {id} for {it.Party}",
         LeadChanged it => $"made {it.Lead} the lead of the response to {id}",
         PartyChangesSeen it => $"noted for {it.Party} that the parties of the response to {id} have changed",

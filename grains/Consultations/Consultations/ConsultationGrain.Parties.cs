@@ -30,8 +30,23 @@ internal sealed partial class ConsultationGrain
             .UnlessClosed(closed, _ => closed);
     }
 
-    public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation) =>
-        (await Record(command, it => it.Leave(command.By, party), AppendExtras.None, cancellation)).Refusal;
+    public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
+    {
+        var authors = await ResponseAuthors.Read(readModel, Id, Journal.Durable.State.Response, cancellation);
+        return (await Record(command, it => it.RemoveParty(command.By, party, authors), AppendExtras.None, cancellation)).Refusal;
+    }
+
+    public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
+    {
+        var response = Journal.Durable.State.Response;
+        if ((Hidden(by) ?? response.CannotChangeParties(by)) is not null)
+        {
+            return [];
+        }
+
+        var authors = await ResponseAuthors.Read(readModel, Id, response, cancellation);
+        return [.. response.Centres.Where(it => response.CannotTakeOff(by, it, authors) is null)];
+    }
 
     public async Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation)
     {

@@ -190,7 +190,9 @@ internal static class ConsultationRefusals
 
     public static Refusal NotYourParty { get; } = new(
         RefusalKind.Forbidden, "response.not_your_party",
-        "Nobody removes another party. It leaves by itself, with a key of one of its leaders.");
+        "Only the lead removes another party, and only one that has not answered or written anything. Others leave by themselves.");
+    public static Refusal ContributedMeanwhile { get; } = new(
+        RefusalKind.Conflict, "response.contributed_meanwhile", "Somebody wrote or commented at the same moment. Send the request again.");
 
     public static Refusal LeadStays { get; } = new(
         RefusalKind.Conflict, "response.lead_cannot_leave",

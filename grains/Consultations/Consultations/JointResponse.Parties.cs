@@ -66,6 +66,27 @@ internal sealed partial record JointResponse
         _ => null,
     };
 
+    /// <summary>Undoes a slip of the finger. A party that has had its say stays, so that no lead can be rid of a no.</summary>
+    public Decision<ConsultationEvent> TakeOff(Caller by, OrganisationId party, ResponseAuthors authors)
+    {
+        if (CannotTakeOff(by, party, authors) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return Centres.Contains(party) ? Advanced([new PartyLeft(party) { IsTakenOff = true }]) : Decision.AlreadySo;
+    }
+
+    public Refusal? CannotTakeOff(Caller by, OrganisationId party, ResponseAuthors authors) => CannotChangeParties(by) switch
+    {
+        { } refusal => refusal,
+        _ when party == Lead => ConsultationRefusals.LeadStays,
+        _ when AnswerCounts.ContainsKey(party.Value) => ConsultationRefusals.NotYourParty,
+        _ when authors.Organisations.Contains(party) => ConsultationRefusals.NotYourParty,
+        _ when !authors.AreCurrentFor(this) => ConsultationRefusals.ContributedMeanwhile,
+        _ => null,
+    };
+
     public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) => CannotChangeParties(by) switch
     {
         { } refusal => refusal,
@@ -179,6 +200,12 @@ internal sealed partial record JointResponse
         if (IsUnderWay && after.QuorumOutcome != SignOff)
         {
             after = after with { SignOff = SignOffOutcome.None };
+        }
+
+        if (left.IsTakenOff)
+        {
+            PartyChange joined = new(PartyChangeKind.Added, party);
+            return after with { Unseen = after.Unseen.RemoveAll(it => it.Change == joined) };
         }
 
         return after.Telling(new(PartyChangeKind.Left, party), party);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
@@ -8,7 +9,12 @@ namespace NetworkBackend.Consultations;
 /// <param name="ResumesSignOff">True if the lead had ended the sign-off, and there is still time for the new party to sign.</param>
 internal sealed record PartyAdded(OrganisationId Party, OrganisationId? By, bool ResumesSignOff) : ConsultationEvent;
 
-internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent;
+internal sealed record PartyLeft(OrganisationId Party) : ConsultationEvent
+{
+    /// <summary>True if the lead took the party off. The others then get no task.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTakenOff { get; init; }
+}
 
 /// <param name="Lead">The new lead.</param>
 /// <param name="By">The organisation that handed over; null for the operator, and if a successor inherited the lead.</param>

@@ -14,6 +14,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
     private const string SignatureWithdrawn = "signature-withdrawn";
     private const string TitleErased = "title-erased";
     private const string PartyGone = "party-left";
+    private const string PartyTakenOff = "party-taken-off";
     private const string LeadHandedOver = "lead-handed-over";
 
     public IEnumerable<Removal> In(Transition<Consultation, ConsultationEvent> change)
@@ -26,7 +27,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             .. change.Events.OfType<ResponseReopened>().Select(_ => new Removal(Abandoned) { IsReversed = true }),
             .. change.Events.OfType<LeadChanged>()
                 .SelectMany(it => Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])),
-            .. change.Events.OfType<PartyLeft>().Select(it => new Removal(PartyGone, it.Party.Value)),
+            .. change.Events.OfType<PartyLeft>().Select(it => new Removal(it.IsTakenOff ? PartyTakenOff : PartyGone, it.Party.Value)),
+            .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyTakenOff, it.Party.Value) { IsReversed = true }),
             .. change.Events.OfType<PartyAdded>().Select(it => new Removal(PartyGone, it.Party.Value) { IsReversed = true }),
             .. change.Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title })
                 .Select(_ => new Removal(TitleErased)),
@@ -43,7 +45,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
             LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
             TitleErased => state.EraseTitle([], RemovalContext.Reason.Body),
-            PartyGone => Leave(state, new(removal.Subject)),
+            PartyGone or PartyTakenOff => Leave(state, new(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
             SignatureWithdrawn when Signatures(response).Contains(removal.Subject) =>
                 response.LapseSignature(new(removal.Parts[0]), int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)),
             RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
@@ -53,8 +55,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
     }
 
     /// <summary>The party that registered the text would otherwise keep its access as the owner.</summary>
-    private static Decision<ConsultationEvent> Leave(Consultation state, OrganisationId party) =>
-        state.Response.LeaveAgain(party).Then(events =>
+    private static Decision<ConsultationEvent> Leave(Consultation state, OrganisationId party, bool isTakenOff) =>
+        state.Response.LeaveAgain(party, isTakenOff).Then(events =>
             party == state.Owner && !events.IsEmpty ? new ConsultationTaken(state.With(events).Response.Lead) : Decision.AlreadySo);
 
     /// <summary>A new reservation takes back the signature that was given without it.</summary>

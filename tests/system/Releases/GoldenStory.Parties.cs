@@ -13,6 +13,8 @@ internal sealed partial class GoldenStory
         await Send(HttpMethod.Post, $"{there}/open");
         await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum });
         await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
+        await Send(HttpMethod.Delete, $"{there}/response/centres/sagatun");
+        await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
         await Send(HttpMethod.Put, $"{there}/response/speakers", new { speakers = new[] { "varres" } });
         await Send(HttpMethod.Put, $"{there}/response/lead", new { lead = "sagatun" });
         using var leader = await AtTheDesk("Tone Nordmann", "leader");

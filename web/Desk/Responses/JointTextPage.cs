@@ -68,6 +68,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Findings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
             Submission = (await text.Submission(request.By, cancellation)).Value,
             Unanswered = waiting?.Unanswered ?? [],
+            Removable = await text.RemovableParties(request.By, cancellation),
             PartyChanges = waiting?.PartyChanges ?? [],
             Contact = isSender ? await Contact(request, cancellation) : null,
         };

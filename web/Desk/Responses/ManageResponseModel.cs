@@ -35,6 +35,9 @@ public sealed record ManageResponseModel(ConsultationView Hearing, ResponseView?
     /// <summary>The networks that a text can begin with.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
+    /// <summary>The parties that the caller can take off.</summary>
+    public ImmutableArray<OrganisationId> Removable { get; init; } = [];
+
     /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
     public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
 

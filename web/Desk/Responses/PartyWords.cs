@@ -52,6 +52,21 @@ internal static class PartyWords
             "Dere kan ta med flere senere.",
             "De kan ta med fleire seinare.",
             "You can add others later."];
+        public string AskedByMistake => words["Spurte dere noen ved en feil?", "Spurde de nokon ved ein feil?", "Did you ask somebody by mistake?"];
+        public string TakingOffMeans => words[
+            "Dere kan ta ut dem som ikke har svart eller skrevet noe. Da ser de ikke teksten lenger.",
+            "De kan ta ut dei som ikkje har svart eller skrive noko. Då ser dei ikkje teksten lenger.",
+            "You can take off those who have not answered or written anything. They then no longer see the text."];
+        public string TakingOffMissesQuorum(int count) => words[
+            $"Dere har avtalt minst {count} signaturer. Tar dere ut noen, blir dere for få til det.",
+            $"De har avtalt minst {count} signaturar. Tek de ut nokon, blir de for få til det.",
+            $"You have agreed on at least {count} signatures. If you take somebody off, too few are left for that."];
+        public string TheseMustSign(string names) => words[
+            $"Dere har avtalt at {names} må signere. Det gjelder også om dere tar dem ut.",
+            $"De har avtalt at {names} må signere. Det gjeld òg om de tek dei ut.",
+            $"You have agreed that {names} must sign. That still holds if you take them off."];
+        public string WhomToTakeOff => words["Hvem skal ikke være med?", "Kven skal ikkje vere med?", "Who should not take part?"];
+        public string TakeOff => words["Ta dem ut", "Ta dei ut", "Take them off"];
         public string WhoLeadsInstead => words[
             "Skal et annet senter lede arbeidet?",
             "Skal eit anna senter leie arbeidet?",
@@ -75,9 +90,9 @@ internal static class PartyWords
             $"De har avtalt minst {count} signaturar. Talet er det same om nokon kjem til eller trekkjer seg.",
             $"You have agreed on at least {count} signatures. The number stays the same when someone joins or leaves."];
         public string QuorumIsOutOfReach => words[
-            "Noen har trukket seg, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
-            "Nokon har trekt seg, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
-            "Someone has left, so you cannot get all the signatures that you agreed on. The lead centre can add others."];
+            "Noen er ikke med lenger, så dere kan ikke få alle signaturene dere ble enige om. De som leder arbeidet, kan ta med flere.",
+            "Nokon er ikkje med lenger, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
+            "Someone no longer takes part, so you cannot get all the signatures that you agreed on. The lead centre can add others."];
 
         public string PartyChanged(PartyChangeKind change, string name) => change switch
         {

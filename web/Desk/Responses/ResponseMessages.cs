@@ -210,6 +210,16 @@ internal sealed class ResponseMessages : IDeskMessages
             "Arbeidet med teksten er avslutta.",
             "Work on the text has ended."),
         new(
+            "response.not_your_party",
+            "Bare de som leder arbeidet, kan ta ut andre. De som har svart eller skrevet noe, må trekke seg selv.",
+            "Berre dei som leier arbeidet, kan ta ut andre. Dei som har svart eller skrive noko, må trekkje seg sjølve.",
+            "Only the lead centre can take others off. Those who have answered or written something have to leave by themselves."),
+        new(
+            "response.contributed_meanwhile",
+            "Noen skrev noe akkurat nå. Prøv igjen.",
+            "Nokon skreiv noko akkurat no. Prøv igjen.",
+            "Somebody wrote something just now. Try again."),
+        new(
             "response.exists",
             "Noen har allerede begynt på et svar. Åpne høringen på nytt.",
             "Nokon har alt byrja på eit svar. Opne høyringa på nytt.",

@@ -29,7 +29,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         new("moveResponse", "POST", "/desk/{organisation}/svar/{id}/trinn", Role.Editor, With<ConsultationId>(Move))
             { Buttons = ["ikke", "likevel", "nok", "las", "signering", "apne", "forkast-fil", "gi-opp", "lukk", "slett-overskrift"] },
         new("changeParties", "POST", "/desk/{organisation}/svar/{id}/parter", Role.Editor, With<ConsultationId>(ChangeParties))
-            { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave] },
+            { Buttons = ["ta-med", "overlat", "ordet", "sett", PartyCommands.Leave, PartyCommands.TakeOff] },
         new("changePlan", "POST", "/desk/{organisation}/svar/{id}/datoer", Role.Editor, ChangePlan),
         new("confirmFinding", "POST", "/desk/{organisation}/svar/{id}/funn/{finding}", Role.Editor, ConfirmFinding),
         new("submitResponse", "POST", "/desk/{organisation}/svar/{id}/send", Role.Editor, Submit),

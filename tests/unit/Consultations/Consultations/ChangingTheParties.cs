@@ -34,13 +34,13 @@ public class ChangingTheParties
         Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Leader(Varres), Sagatun, Begun.Plan, null, Noon)));
         Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Leader(Varres), Varres)));
         Assert.Equal("response.not_a_party", Word(Begun.Response.HandOver(Caller.System, Sagatun)));
-        Assert.Equal("response.not_your_party", Word(Begun.Leave(Leader(Kbt), Varres)));
-        Assert.Equal("response.not_your_party", Word(Begun.Leave(Caller.System, Varres)));
+        Assert.Equal("response.not_your_party", Word(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response))));
         Assert.Equal("role.leader_required", Word(Begun.Leave(Editor(Varres), Varres)));
         Assert.Equal("response.lead_cannot_leave", Word(Begun.Leave(Leader(Kbt), Kbt)));
         Assert.Equal("response.too_many_parties", Word(Add(full, Sagatun)));
         Assert.All(
-            [Add(submitted, Sagatun), submitted.Leave(Leader(Varres), Varres), submitted.Response.HandOver(Editor(Kbt), Varres)],
+            [Add(submitted, Sagatun), submitted.Leave(Leader(Varres), Varres), TakeOff(submitted, Bikuben),
+                submitted.Response.HandOver(Editor(Kbt), Varres)],
             it => Assert.Equal("response.is_submitted", Word(it)));
     }
 
@@ -84,6 +84,38 @@ public class ChangingTheParties
         Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.UnseenBy(Varres)).Kind);
         Assert.Equal("consultation.deadline_passed", Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1))));
     }
+
+    [Fact]
+    public void a_party_that_is_taken_off_leaves_no_notice_behind()
+    {
+        var joined = Begun.After(Add(Begun, Sagatun));
+
+        var after = joined.After(TakeOff(joined, Sagatun));
+
+        Assert.DoesNotContain(Sagatun, after.Response.Centres);
+        Assert.Empty(after.Response.Unseen);
+        Assert.Equal("so", Word(TakeOff(after, Sagatun)));
+    }
+
+    [Fact]
+    public void a_restore_takes_the_party_off_again_without_a_notice()
+    {
+        var restored = Begun.After(new ResponseRemovals().Repeat(Begun, new("party-taken-off", Varres.Value), context: null!));
+
+        Assert.DoesNotContain(Varres, restored.Response.Centres);
+        Assert.Empty(restored.Response.Unseen);
+    }
+
+    [Fact]
+    public void a_party_that_writes_at_the_same_moment_is_not_taken_off()
+    {
+        var written = Begun.After(Begun.Write(Varres, 1, "Nei."));
+
+        Assert.Equal("response.contributed_meanwhile", Word(written.RemoveParty(Editor(Kbt), Varres, new([], Begun.Response))));
+    }
+
+    private static Decision<ConsultationEvent> TakeOff(Consultation text, OrganisationId party) =>
+        text.RemoveParty(Editor(Kbt), party, new([], text.Response));
 
     private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
         to.Response.AddParty(Editor(Kbt), party, to.Plan, null, Noon);
