@@ -10,7 +10,7 @@ internal static class WaitingApiRules
     public static IReadOnlyList<string> ClearedByPeople { get; } =
     [
         WaitingTypes.Untold, WaitingTypes.Findings, WaitingTypes.HearingCancelled, WaitingTypes.HearingMoved,
-        WaitingTypes.Joined, WaitingTypes.Parties, WaitingTypes.Resumed, .. RestoreTaskTypes.All,
+        WaitingTypes.Joined, WaitingTypes.Parties, WaitingTypes.Resumed, WaitingTypes.Sent, WaitingTypes.GivenUp, .. RestoreTaskTypes.All,
     ];
 
     public static ApiRule ForPeople => new([WaitingOperations.ListWaiting], $"""

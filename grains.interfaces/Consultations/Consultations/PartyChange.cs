@@ -25,6 +25,12 @@ public enum PartyChangeKind
 
     /// <summary>The issuer holds the cancelled hearing after all.</summary>
     HearingReinstated,
+
+    /// <summary>The text was sent, or for an op-ed, printed.</summary>
+    Sent,
+
+    /// <summary>The lead or the quorum rule gave the text up.</summary>
+    GivenUp,
 }
 
 /// <summary>A change that the parties of a joint text are told of.</summary>

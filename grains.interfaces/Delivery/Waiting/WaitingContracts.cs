@@ -61,6 +61,10 @@ public sealed partial record WaitingTask(
     [Id(12)]
     public bool IsAskedAgain { get; init; }
 
+    /// <summary>A deadline that somebody has set is still worth knowing when it has passed. These are not.</summary>
+    public bool IsDueAtOnce(DateTimeOffset now) =>
+        Deadline <= now.AddMinutes(1) && (Activity is not null || Type is WaitingTypes.RingFirst or WaitingTypes.HoursInSeason);
+
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
@@ -123,6 +127,12 @@ public static class WaitingTypes
 
     /// <summary>See that the work on an abandoned joint text goes on.</summary>
     public const string Resumed = "response.resumed";
+
+    /// <summary>See that a joint text was sent, or that an op-ed is printed.</summary>
+    public const string Sent = "response.sent";
+
+    /// <summary>See that a joint text was given up.</summary>
+    public const string GivenUp = "response.given_up";
 
     /// <summary>See the new time of an oral hearing.</summary>
     public const string HearingMoved = "response.hearing_moved";
@@ -248,5 +258,5 @@ public static class WaitingTypes
         Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
         PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
         Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost,
-        Reading, Finishing, HouseNotNeeded];
+        Reading, Finishing, HouseNotNeeded, Sent, GivenUp];
 }

@@ -90,7 +90,7 @@ internal sealed partial record Consultation
             yield return new ConsultationTaken(Response.Named.First().Centre);
         }
 
-        yield return new ResponseSubmitted(submission);
+        yield return new ResponseSubmitted(submission) { TellsParties = !LeftToOperator };
         if (IsOpEd)
         {
             yield return new ConsultationClosed(AtDeadline: false);

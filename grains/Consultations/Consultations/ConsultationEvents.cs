@@ -123,7 +123,12 @@ internal sealed record SigningBegun(DateTimeOffset At) : ConsultationEvent;
 internal sealed record ResponseReopened(string ReasonHash, DateTimeOffset At, bool LeftToOperator = false) : ConsultationEvent;
 
 /// <param name="ReasonHash">The hash of the reason's text; null if the quorum rule abandoned the response.</param>
-internal sealed record ResponseAbandoned(string? ReasonHash) : ConsultationEvent;
+internal sealed record ResponseAbandoned(string? ReasonHash) : ConsultationEvent
+{
+    /// <summary>True if the other parties get a task about it. Events of earlier releases lack it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsParties { get; init; }
+}
 
 internal sealed record VerdictGiven(CentreVerdict Verdict) : ConsultationEvent;
 
@@ -154,7 +159,12 @@ internal sealed record ResponseFileDiscarded(DateTimeOffset At) : ConsultationEv
 /// <summary>A person reviewed a finding and confirmed that the passage may be published.</summary>
 internal sealed record FindingConfirmed(FindingId Id) : ConsultationEvent;
 
-internal sealed record ResponseSubmitted(Submission Submission) : ConsultationEvent;
+internal sealed record ResponseSubmitted(Submission Submission) : ConsultationEvent
+{
+    /// <summary>True if the other parties get a task about it. Events of earlier releases lack it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool TellsParties { get; init; }
+}
 
 /// <summary>The details of dispatch and receipt changed.</summary>
 internal sealed record SubmissionChanged(SendingFacts Facts) : ConsultationEvent;

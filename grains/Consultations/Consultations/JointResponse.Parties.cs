@@ -192,6 +192,7 @@ internal sealed partial record JointResponse
             Sections = [.. Sections.Select(it => it with { Contributors = [.. it.Contributors.Except([party]).DefaultIfEmpty(Lead)] })],
             Verdicts = Verdicts.RemoveAll(it => it.Centre == party),
             ChosenSpeakers = ChosenSpeakers.Remove(party),
+            MissedDeadline = MissedDeadline.Remove(party),
             Replaced = Replaced.RemoveAll(it => it.Of == party),
             Unseen = Unseen.RemoveAll(it => it.Recipient == party),
         };
@@ -225,6 +226,10 @@ internal sealed partial record JointResponse
             .. Unseen.Where(it => it.Recipient == seen.Party).Skip(seen.Count),
         ],
     };
+
+    private JointResponse TellingOfEnd(PartyChangeKind kind, OrganisationId? actor) => Telling(new(kind, Lead), actor);
+
+    private JointResponse WithoutEnding() => this with { Unseen = Unseen.RemoveAll(it => it.Change.Kind == PartyChangeKind.GivenUp) };
 
     private JointResponse Telling(PartyChange change, OrganisationId? actor) => this with
     {

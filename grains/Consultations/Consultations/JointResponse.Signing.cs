@@ -150,7 +150,7 @@ internal sealed partial record JointResponse
         var isSigning = State is ResponseState.Signing or ResponseState.Ready;
         var outcome = isSigning ? QuorumOutcome : SignOffOutcome.NotSubmitted;
         SignOffEnded ended = new(outcome, stop);
-        return outcome == SignOffOutcome.NotSubmitted ? [ended, new ResponseAbandoned(null)] : Advanced([ended]);
+        return outcome == SignOffOutcome.NotSubmitted ? [ended, new ResponseAbandoned(null) { TellsParties = true }] : Advanced([ended]);
     }
 
     private JointResponse With(SignOffResumed resumed)

@@ -13,9 +13,10 @@ internal sealed partial record JointResponse
     /// <param name="isAsked">True if comments or amendments wait for the organisation's answer.</param>
     public IEnumerable<ResponseStep> StepsFor(OrganisationId organisation, ConsultationPlan plan, DateTimeOffset deadline, bool isAsked)
     {
+        OrganisationId? asker = organisation == Lead ? null : Lead;
         if (State == ResponseState.Drafting && Parts.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation)))
         {
-            yield return new(WaitingTypes.Section, plan.DraftFreeze);
+            yield return new(WaitingTypes.Section, plan.DraftFreeze, By: asker);
         }
 
         if (State == ResponseState.Drafting && Replaced.FirstOrDefault(it => it.Of == organisation && IsPart(it.Section)) is { } replaced)
@@ -36,12 +37,13 @@ internal sealed partial record JointResponse
         if (TakesVerdicts && Unanswered.Contains(organisation))
         {
             var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
-            yield return new(WaitingTypes.Signature, plan.SignOffStop) { IsAskedAgain = hasAnswered };
+            yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker) { IsAskedAgain = hasAnswered };
         }
 
         foreach (var changes in Unseen.Where(it => it.Recipient == organisation).GroupBy(it => it.TaskType()))
         {
-            yield return new(changes.Key, deadline) { Change = changes.Last().Number };
+            var isFromLead = changes.Key is WaitingTypes.Joined or WaitingTypes.Sent;
+            yield return new(changes.Key, deadline, By: isFromLead ? asker : null) { Change = changes.Last().Number };
         }
 
         if (BlockedBy.Contains(organisation))

@@ -216,7 +216,7 @@ internal sealed partial record JointResponse
         (_, ResponseState.Abandoned) => Decision.AlreadySo,
         (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
         _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-        _ => new ResponseAbandoned(reasonHash),
+        _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
     };
 
     public JointResponse With(ConsultationEvent change) => change switch
@@ -241,7 +241,9 @@ internal sealed partial record JointResponse
         Commented it => this with { Comments = it.Id },
         ResponseFrozen => this with { State = ResponseState.Frozen },
         SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
-        ResponseReopened it => With(it),
+        ResponseReopened it => WithoutEnding().With(it),
+        ResponseAbandoned { TellsParties: true } it => With(it with { TellsParties = false })
+            .TellingOfEnd(PartyChangeKind.GivenUp, actor: it.ReasonHash is null ? null : Lead),
         ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
         ResponseAbandoned it =>
             this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash, StoppedIn = null },
@@ -249,7 +251,7 @@ internal sealed partial record JointResponse
         HeadlineChanged => this with { Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })] },
         CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
         SignOffEnded it => this with { SignOff = it.Outcome },
-        SignOffResumed it => With(it),
+        SignOffResumed it => WithoutEnding().With(it),
         ResponseReady => this with { State = ResponseState.Ready },
         ResponseNotReady => this with { State = ResponseState.Signing },
         FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
@@ -257,6 +259,7 @@ internal sealed partial record JointResponse
 
         // The reminders that fell due meanwhile are not made up for.
         ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
+        ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOfEnd(PartyChangeKind.Sent, Lead),
         ResponseSubmitted it => this with
         {
             State = ResponseState.Submitted,

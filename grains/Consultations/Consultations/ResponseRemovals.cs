@@ -1,5 +1,4 @@
 using System.Globalization;
-using NetworkBackend.Callers;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Shared.Journals;
@@ -42,7 +41,8 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         var response = state.Response;
         return removal.Kind switch
         {
-            Abandoned => response.Abandon(Caller.System, RemovalContext.Reason.Body, RemovalContext.Reason.Hash),
+            // The parties were told the first time.
+            Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.Reason.Hash),
             LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
             TitleErased => state.EraseTitle([], RemovalContext.Reason.Body),
             PartyGone or PartyTakenOff => Leave(state, new(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),

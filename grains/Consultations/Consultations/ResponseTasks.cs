@@ -15,7 +15,21 @@ internal static class ResponseTasks
         Consultation text, OrganisationId party, bool isAsked, DateTimeOffset now)
     {
         var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
+        var endings = steps.Where(IsEnding);
+        if (text.Response.State == ResponseState.Abandoned)
+        {
+            return [.. endings];
+        }
 
+        return [.. Work(text, party, steps.RemoveAll(IsEnding), now), .. endings];
+    }
+
+    /// <summary>True for the notice that a text is over, which no deadline ends.</summary>
+    public static bool IsEnding(ResponseStep step) => step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp;
+
+    private static ImmutableArray<ResponseStep> Work(
+        Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps, DateTimeOffset now)
+    {
         // The other parties keep their tasks, so that e-mail does not ask them anew if the text is opened again.
         if (text.Response.FixedFile is not null && party == text.Response.Lead)
         {
@@ -52,8 +66,10 @@ internal static class ResponseTasks
 
         if (party != response.Lead)
         {
-            // A late correction must not take a yes out of the letter unnoticed.
-            return steps.RemoveAll(it => !it.IsAskedAgain || response.MissedDeadline.Contains(party));
+            // A party is asked after the deadline if it is added then, or if a correction sets its answer aside.
+            var isAskedLate = response.Unanswered.Except(response.MissedDeadline).Contains(party);
+            var request = response.TakesVerdicts ? WaitingTypes.Signature : WaitingTypes.Joined;
+            return isAskedLate ? steps.RemoveAll(it => it.Type != request) : [];
         }
 
         if (response.IsUnderWay)

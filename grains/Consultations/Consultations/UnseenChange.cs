@@ -14,6 +14,8 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
         PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => WaitingTypes.Resumed,
         PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
         PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
+        PartyChangeKind.Sent => WaitingTypes.Sent,
+        PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
         _ => WaitingTypes.Parties,
     };
 }

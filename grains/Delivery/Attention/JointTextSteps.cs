@@ -18,6 +18,7 @@ internal static class JointTextSteps
             "Velg hvem som skriver kronikken: ", "Vel kven som skriv kronikken: ", "Choose who writes the op-ed: "],
         (JointTextKind.OpEd, WaitingTypes.Submission) => say[
             "Send kronikken til avisen: ", "Send kronikken til avisa: ", "Send the op-ed to the newspaper: "],
+        (JointTextKind.OpEd, WaitingTypes.Sent) => say["Kronikken står på trykk: ", "The op-ed is printed: "],
         (JointTextKind.OpEd, _) => Of(task.Type, say["kronikken", "the op-ed"], say),
         (JointTextKind.OralHearing, WaitingTypes.Hearing) => say[
             "Vil dere delta i høringen? ", "Vil de delta i høyringa? ", "Will you take part in the hearing? "],
@@ -25,6 +26,15 @@ internal static class JointTextSteps
             task.Type, say["notatet til høringen", "notatet til høyringa", "the notes for the hearing"], say),
         _ => Of(task.Type, say["høringssvaret", "høyringssvaret", "the joint response"], say),
     };
+
+    /// <summary>The line that says who asks.</summary>
+    public static string Sender(WaitingTask task, string name, DateTimeOffset now, Phrases say) =>
+        task.Type == WaitingTypes.Signature && task.Deadline > now
+        ? say[
+            $"{name} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",
+            $"{name} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
+            $"{name} is asking. Answer as soon as you can, because they may finish the text before the deadline."]
+        : say[$"Fra {name}", $"Frå {name}", $"From {name}"];
 
     private static string? Of(string task, string text, Phrases say) => task switch
     {
@@ -84,6 +94,13 @@ internal static class JointTextSteps
             $"Arbeidet med {text} er i gang igjen: ",
             $"Arbeidet med {text} er i gang att: ",
             $"Work on {text} has resumed: "],
+        WaitingTypes.Sent => say[
+            $"Nå er {text} sendt: ",
+            $"No er {text} sendt: ",
+            $"The lead centre has sent {text}: "],
+        WaitingTypes.GivenUp => say[
+            $"Arbeidet med {text} er gitt opp: ",
+            $"Work on {text} was given up: "],
         WaitingTypes.HearingMoved => say[
             "Høringen har fått ny tid: ",
             "Høyringa har fått ny tid: ",

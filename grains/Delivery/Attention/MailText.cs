@@ -11,21 +11,29 @@ internal static class MailText
 {
     /// <summary>Returns the subject and the text.</summary>
     /// <param name="organisation">The organisation that has the tasks.</param>
-    /// <param name="name">The organisation's name.</param>
+    /// <param name="names">The names of the organisation, and of those that ask.</param>
     /// <param name="tasks">The tasks that the recipient has not been notified of yet.</param>
     /// <param name="site">The public URL of this installation.</param>
     /// <param name="language">The language, <c>nb</c>, <c>nn</c> or <c>en</c>.</param>
-    public static (string Subject, string Text) Of(OrganisationId organisation, string name, IReadOnlyList<WaitingTask> tasks, string site, string language)
+    /// <param name="now">The time of writing.</param>
+    public static (string Subject, string Text) Of(
+        OrganisationId organisation, Func<OrganisationId, string> names, IReadOnlyList<WaitingTask> tasks, string site, string language,
+        DateTimeOffset now)
     {
+        var name = names(organisation);
         Phrases say = new(language);
         StringBuilder text = new();
         text.AppendLine(say[$"Dette venter på {name}:", $"Dette ventar på {name}:", $"This is waiting for {name}:"]).AppendLine();
         foreach (var task in tasks)
         {
-            var before = task.Type == WaitingTypes.HearingMoved ? "" : say["innen ", "innan ", "by "];
-            var deadline = task.Deadline is { } at ? $" ({before}{MailDates.Deadline(at, say)})" : "";
-            text.AppendLine(CultureInfo.InvariantCulture, $"{JointTextSteps.Of(task, say) ?? StepOf(task.Type, say)}{OnOneLine(task.TitleIn(language))}{deadline}").AppendLine(
-                CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
+            var step = JointTextSteps.Of(task, say) ?? StepOf(task.Type, say);
+            text.AppendLine(CultureInfo.InvariantCulture, $"{step}{OnOneLine(task.TitleIn(language))}{When(task, now, say)}");
+            if (task is { Consultation: not null, AskedBy: { } sender })
+            {
+                text.AppendLine(JointTextSteps.Sender(task, OnOneLine(names(sender)), now, say));
+            }
+
+            text.AppendLine(CultureInfo.InvariantCulture, $"{site}{AddressOf(organisation, task)}").AppendLine();
         }
 
         text.Append(say[
@@ -38,6 +46,14 @@ internal static class MailText
         var news = tasks.Count == 1 ? say["ny oppgave", "ny oppgåve", "new task"] : say["nye oppgaver", "nye oppgåver", "new tasks"];
         return ($"{name}: {tasks.Count} {news}", text.ToString());
     }
+
+    private static string When(WaitingTask task, DateTimeOffset now, Phrases say) => task.Deadline switch
+    {
+        null => "",
+        { } time when task.Type == WaitingTypes.HearingMoved => $" ({MailDates.Time(time, say)})",
+        _ when task.IsDueAtOnce(now) => say[" (med en gang)", " (med ein gong)", " (at once)"],
+        { } deadline => $" ({say["innen", "innan", "by"]} {MailDates.Deadline(deadline, say)})",
+    };
 
     /// <summary>What to do, where the title does not say it.</summary>
     private static string StepOf(string task, Phrases say) => task switch

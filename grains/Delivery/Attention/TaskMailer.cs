@@ -73,8 +73,9 @@ internal sealed partial class TaskMailer(
             return new(null, [Remember(reader, waiting, reader.Mailed)]);
         }
 
-        var names = await grains.NamesOfAny([reader.Organisation], cancellation);
-        var (subject, text) = MailText.Of(reader.Organisation, names[reader.Organisation], news, post.Site, reader.Language);
+        var senders = news.Select(it => it.AskedBy).OfType<OrganisationId>();
+        var names = await grains.NamesOfAny([.. senders.Union([reader.Organisation])], cancellation);
+        var (subject, text) = MailText.Of(reader.Organisation, it => names[it], news, post.Site, reader.Language, clock.Now());
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
         var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";

@@ -37,6 +37,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     /// <summary>How long a lead is asked to send a published text whose deadline has passed.</summary>
     private static readonly TimeSpan timeToSendLate = TimeSpan.FromDays(7);
 
+    /// <summary>How long parties are told that a text has ended, unless they note it. It outlasts a summer holiday.</summary>
+    private static readonly TimeSpan timeToHearOfEnd = TimeSpan.FromDays(60);
+
     private const int MostSources = 200;
 
     private static readonly ImmutableArray<ActivityState> toCome = [
@@ -93,15 +96,23 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             SELECT c.id AS id, c.profile AS profile FROM consultation_row c WHERE c.unsent_by = {centre.Value}
             """,
             TextOf, cancellation);
+        var ended = await readModel.Query(
+            $"""
+            SELECT c.id AS id, c.profile AS profile FROM notice n JOIN consultation_row c ON c.id = n.consultation
+            WHERE n.centre = {centre.Value} AND n.at > {clock.GetUtcNow() - timeToHearOfEnd}
+              AND n.type IN ('response.submitted', 'response.abandoned')
+            ORDER BY n.at DESC LIMIT {(long)Most}
+            """,
+            TextOf, cancellation);
         List<WaitingTask> tasks = [];
-        foreach (var (id, profile) in underWay.UnionBy(late, it => it.Id))
+        foreach (var (id, profile) in underWay.Concat(ended).UnionBy(late, it => it.Id))
         {
             // The owner of a consultation need not take part in the response.
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
                 tasks.AddRange(waiting.Steps.Select(
                     it => new WaitingTask(
-                        it.Type, profile.Title, profile.IsCancelled ? null : it.Until, Consultation: id)
+                        it.Type, profile.Title, profile.IsCancelled || ResponseTasks.IsEnding(it) ? null : it.Until, Consultation: id)
                     {
                         AskedBy = it.By,
                         Section = it.Section,

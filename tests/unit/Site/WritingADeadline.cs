@@ -20,11 +20,22 @@ public class WritingADeadline
     public void only_the_end_of_a_day_has_no_hour(string instant, string onPages, string inMail, string inLetter)
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var mail = MailText.Of(new("kbt"), "KBT", [new(WaitingTypes.Hearing, "Ny lov", deadline)], "https://network.example", "nb");
+        var mail = MailText.Of(new("kbt"), _ => "KBT", [new(WaitingTypes.Hearing, "Ny lov", deadline)], "https://network.example", "nb", deadline);
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { Day = new(Submitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));
         Assert.Contains($"(innen {inMail})", mail.Text, StringComparison.Ordinal);
         Assert.Contains(("Høringsfrist", inLetter), letter.Facts);
+    }
+
+    [Fact]
+    public void an_urgent_task_is_not_mailed_with_an_hour_that_has_passed()
+    {
+        var now = TestClock.OrdinaryDay;
+        WaitingTask task = new(WaitingTypes.RingFirst, "Tur", now.AddMinutes(-5));
+
+        var mail = MailText.Of(new("kbt"), _ => "KBT", [task], "https://network.example", "nb", now);
+
+        Assert.Contains("Tur (med en gang)", mail.Text, StringComparison.Ordinal);
     }
 }

@@ -240,6 +240,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Velg hvem som skriver kronikken",
             "Vel kven som skriv kronikken",
             "Choose who writes the op-ed"],
+        (JointTextKind.OpEd, WaitingTypes.Sent) => words["Kronikken er trykt", "Kronikken er trykt", "The op-ed is printed"],
         (JointTextKind.OpEd, WaitingTypes.Section) => words["Skriv på kronikken", "Skriv på kronikken", "Help write the op-ed"],
         (JointTextKind.OpEd, WaitingTypes.Signature) => words[
             "Les kronikken og svar", "Les kronikken og svar", "Read the op-ed and answer"],

@@ -42,6 +42,10 @@ internal static class PartyWords
             $"Spør alle de andre sentrene i {network} ({others})",
             $"Spør alle dei andre sentera i {network} ({others})",
             $"Ask all other centres of {network} ({others})"];
+        public string LeadAsks(string lead) => words[
+            $"{lead} spør. Svar så snart dere kan, for de kan gjøre teksten ferdig før fristen.",
+            $"{lead} spør. Svar så snart de kan, for dei kan gjere teksten ferdig før fristen.",
+            $"{lead} is asking. Answer as soon as you can, because they may finish the text before the deadline."];
         public string WhoElseTakesPart => words[
             "Hvem skal også være med?",
             "Kven skal òg vere med?",
@@ -102,6 +106,8 @@ internal static class PartyWords
                 $"{name} har tatt opp arbeidet igjen.",
                 $"{name} har teke opp att arbeidet.",
                 $"{name} has resumed the work."],
+            PartyChangeKind.Sent => words[$"{name} har sendt teksten.", $"{name} har sendt teksten.", $"{name} has sent the text."],
+            PartyChangeKind.GivenUp => words["Teksten blir ikke sendt.", "Teksten blir ikkje send.", "The text will not be sent."],
             PartyChangeKind.HearingMoved => words[
                 "Høringen har fått ny tid. Den står øverst på siden.",
                 "Høyringa har fått ny tid. Ho står øvst på sida.",

@@ -18,6 +18,8 @@ internal sealed class ResponseMessages : IDeskMessages
             "Dere er tatt med. Les teksten",
             "De er tekne med. Les teksten",
             "You have been added. Read the text"),
+        new("response.sent", "Den felles teksten er sendt", "Den felles teksten er send", "The joint text has been sent"),
+        new("response.given_up", "Arbeidet er gitt opp", "Arbeidet er gitt opp", "The work was given up"),
         new("response.resumed", "Arbeidet er i gang igjen", "Arbeidet er i gang att", "The work has resumed"),
         new("response.hearing_cancelled", "Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"),
         new("response.hearing_moved", "Høringen har fått ny tid", "Høyringa har fått ny tid", "The hearing has a new time"),

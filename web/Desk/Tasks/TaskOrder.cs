@@ -13,7 +13,7 @@ internal static class TaskOrder
     /// <summary>True for a task that only tells of something, and needs no answer.</summary>
     public static bool IsNotice(WaitingTask task) => task.Type
         is WaitingTypes.Answered or WaitingTypes.Corrected or WaitingTypes.Reshaped or WaitingTypes.NetworkRemoved
-        or WaitingTypes.HouseNotNeeded
+        or WaitingTypes.HouseNotNeeded or WaitingTypes.Sent or WaitingTypes.GivenUp
         or WaitingTypes.Parties or WaitingTypes.Resumed or WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled;
 
     private static int Rank(WaitingTask task) => task.Type switch

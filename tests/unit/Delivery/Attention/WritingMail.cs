@@ -89,7 +89,7 @@ public class WritingMail
     [InlineData("nb", "Les høringssvaret og svar: Ny lov"), InlineData("nn", "Les høyringssvaret og svar: Ny lov")]
     public void tells_staff_what_to_do_about_a_hearing(string language, string line) =>
         Assert.Contains(
-            line, MailText.Of(new("kbt"), "KBT", [new(WaitingTypes.Signature, "Ny lov")], "https://network.example", language).Text,
+            line, MailText.Of(new("kbt"), _ => "KBT", [new(WaitingTypes.Signature, "Ny lov")], "https://network.example", language, Noon).Text,
             StringComparison.Ordinal);
 
     [Fact]
@@ -114,7 +114,7 @@ public class WritingMail
     public void names_no_draft_to_staff(string language, int count, string subject)
     {
         var tasks = Enumerable.Repeat(new WaitingTask("update.draft", "Kari Navngitt har blitt rusfri", Update: new("upd-aaaaaaaaaaaa")), count).ToArray();
-        Assert.Equal(subject, MailText.Of(new OrganisationId("sagatun"), "Sagatun", tasks, "https://network.example", language).Subject);
+        Assert.Equal(subject, MailText.Of(new OrganisationId("sagatun"), _ => "Sagatun", tasks, "https://network.example", language, Noon).Subject);
     }
 
     [Theory]

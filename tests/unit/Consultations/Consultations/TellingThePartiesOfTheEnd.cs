@@ -1,0 +1,68 @@
+using NetworkBackend.Consultations;
+using NetworkBackend.Members;
+using NetworkBackend.Waiting;
+using static NetworkBackend.Tests.Consultations.Example;
+
+namespace NetworkBackend.Tests.Consultations;
+
+public class TellingThePartiesOfTheEnd
+{
+    private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
+
+    private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
+        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon)).Signed(Kbt, Varres);
+
+    [Theory]
+    [InlineData(WaitingTypes.Sent, false), InlineData(WaitingTypes.Sent, true)]
+    [InlineData(WaitingTypes.GivenUp, false), InlineData(WaitingTypes.GivenUp, true)]
+    public void each_other_party_has_one_notice_until_it_is_noted(string type, bool isLate)
+    {
+        var now = isLate ? dayAfter : Noon;
+        var text = asked.After(asked.Due(now));
+
+        var ended = type == WaitingTypes.Sent ? text.After(text.Submit(now)) : GivenUp(text);
+
+        Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
+        Assert.Empty(TasksOf(Kbt, ended));
+        Assert.Equal(TasksOf(Varres, ended), TasksOf(Varres, ended.After(ended.Due(dayAfter))));
+        Assert.Empty(TasksOf(Varres, ended.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1))));
+    }
+
+    [Fact]
+    public void an_ending_of_an_earlier_release_tells_nobody()
+    {
+        Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseSubmitted(asked.Made()))));
+        Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseAbandoned("hash"))));
+    }
+
+    [Fact]
+    public void a_missed_quorum_tells_the_lead_too() =>
+        Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.Due(dayAfter))).Single().Type);
+
+    [Fact]
+    public void resumed_work_takes_the_notice_back()
+    {
+        var ended = GivenUp(asked);
+
+        var resumed = ended.After(ended.Reopen(Editor(Kbt), "Likevel", "hash", Noon));
+
+        Assert.Equal(WaitingTypes.Resumed, TasksOf(Varres, resumed).Single().Type);
+    }
+
+    [Theory, InlineData("sagatun"), InlineData("bikuben")]
+    public void a_new_or_returning_party_is_asked_after_the_deadline(string id)
+    {
+        OrganisationId party = new(id);
+        var late = asked.After(asked.Due(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
+
+        var joined = late.After(it => it.AddParty(Editor(Kbt), party, late.Plan, null, dayAfter));
+
+        var task = TasksOf(party, joined).Single();
+        Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));
+        Assert.Empty(TasksOf(party, joined.Signed(party)));
+    }
+
+    private static Consultation GivenUp(Consultation text) => text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
+
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) => [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
+}
