@@ -91,6 +91,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
             "grunn" or "kommentar" or "kontakt" or "tekst-del" or "tittel-del" => "Noe annet",
             "svar" or "hva" => field.GetAttribute("value"),
             "ny-part" => outsider,
+            "feil-part" => field.LastElementChild!.GetAttribute("value"),
             "ny-leder" or "med" => party,
             "lases" => Shifted(field, days: -1),
             "frist" => Shifted(field, days: 1),

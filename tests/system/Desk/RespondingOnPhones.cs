@@ -149,7 +149,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Examine();
     }
 
-    private static async Task<string> WordFile(Phone lead)
+    internal static async Task<string> WordFile(Phone lead)
     {
         var download = await lead.Page.RunAndWaitForDownloadAsync(() => lead.Follow("Last ned filen som skal sendes"));
         await using var file = await ZipFile.OpenReadAsync(await download.PathAsync());
@@ -200,7 +200,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         public override DateTimeOffset GetUtcNow() => Now;
     }
 
-    private sealed record Phone(IPage Page, string Home)
+    internal sealed record Phone(IPage Page, string Home)
     {
         /// <summary>The taps since the first page of the desk.</summary>
         public int Taps { get; private set; }
