@@ -28,6 +28,7 @@ internal static class ResponseOperations
         ResponseAction.Reopen => [ReopenResponse],
         ResponseAction.Abandon => [AbandonResponse],
         ResponseAction.Submit => [SubmitResponse],
+        ResponseAction.ConfirmSending => [ChangeSubmission],
         ResponseAction.ChangeSubmission => [ChangeSubmission, RecordOutcome],
         ResponseAction.AddParty => [AddParty],
         ResponseAction.HandOver => [HandOverResponse],
