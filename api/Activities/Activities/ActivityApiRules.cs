@@ -230,6 +230,8 @@ internal static class ActivityApiRules
         """);
 
     public static ApiRule Retention => new([ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity], """
+        **Retention.** The server erases the details of participants by itself:
+
         | erased | when |
         |---|---|
         | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
