@@ -11,6 +11,11 @@ internal static class JointTextWords
 {
     extension(SiteWords words)
     {
+        public string PartWasErased => words[
+            "En del av dokumentet er slettet i ettertid. Her ser du det som står igjen.",
+            "Ein del av dokumentet er sletta i ettertid. Her ser du det som står att.",
+            "A part of the document was erased later. This is what remains."];
+
         public string HearingIsCancelled => words["Høringen er avlyst", "Høyringa er avlyst", "The hearing is cancelled"];
         public string OpenConsultations => words["Åpne høringer", "Opne høyringar", "Open consultations"];
         public string OpEdIn(string newspaper) => $"{words["Kronikk i", "Kronikk i", "Op-ed in"]} {newspaper}.";

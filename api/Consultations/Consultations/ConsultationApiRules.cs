@@ -62,7 +62,7 @@ internal static class ConsultationApiRules
 
         | `part` | erases | also send |
         |---|---|---|
-        | `section` | a version of a section; without `version` all earlier ones | `number`, `version` |
+        | `section` | a version of a section; without `version` all earlier ones, with their decided amendments. The last version takes all of the section's amendments along | `number`, `version` |
         | `comment` `amendment` | one comment or amendment; erasing an undecided amendment also rejects it | `number` |
         | `verdict` | the statements with which a centre explained its verdicts | `centre` |
         | `reason` | the reasons for reopening and abandoning the response | |
@@ -70,7 +70,10 @@ internal static class ConsultationApiRules
         | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file. Every output then says "Uten tittel" (untitled) | |
 
         While the response is in progress, you can erase only earlier versions of a section or statement, so write a new
-        version first. Once the response is submitted or abandoned, you can erase current texts too. That also erases
+        version first. You can also erase the statement of a verdict that has lapsed. A dissent then stays without its
+        words, and a signature with a reservation is removed.
+
+        Once the response is submitted or abandoned, you can erase current texts too. That also erases
         the submitted file: `…/submission/file` returns `410 submission.file_redacted`, and the exports contain the
         remaining texts.
         """);

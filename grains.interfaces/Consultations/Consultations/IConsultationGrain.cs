@@ -98,9 +98,12 @@ public interface IConsultationGrain : ITells, IActsWhenDue, IRemovableFromNetwor
     [Alias("delete-section")] Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation);
 
     /// <summary>
-    /// True if the title, the sections and the statements that the caller may read have all these words.
+    /// True if each of these words is in one of the <see cref="Parts"/>.
     /// </summary>
     [Alias("mentions")] Task<bool> Mentions(Caller by, string words, CancellationToken cancellation);
+
+    /// <summary>The parts that the caller may search and that have all these words; without words, all of them.</summary>
+    [Alias("parts")] Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation);
 
     /// <summary>Returns the current version of a section.</summary>
     [Alias("section")] Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation);

@@ -88,14 +88,18 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public IEnumerable<ConsultationEvent> ErasedAgain(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
-        var places = erased.History.Select(it => JointResponse.PlaceOf(it.Change)).OfType<(string Hash, ResponseRedacted Place)>()
-            .Where(it => erased.Hashes.Contains(it.Hash)).DistinctBy(it => it.Hash).ToArray();
-        return
-        [
-            .. places.Select(it => it.Place with { Hashes = [it.Hash], Reason = erased.Reason.Body }),
-            .. erased.Hashes.RemoveAll(hash => places.Any(it => it.Hash == hash)) is { IsEmpty: false } titles
-                ? new[] { new ResponseRedacted(ResponsePart.Section, null, null, null, titles, erased.Reason.Body) } : [],
-        ];
+        var recorded = erased.History.SelectMany(it => RecordedText.In(it.Change, titleHash: null));
+        var texts = recorded.Where(it => it.Part is not null).IntersectBy(erased.Hashes, it => it.Hash).ToArray();
+        foreach (var text in texts)
+        {
+            yield return new ResponseRedacted(text.Part!.Value, text.Number, text.Version, text.Party, [text.Hash], erased.Reason.Body);
+        }
+
+        var titles = erased.Hashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
+        if (!titles.IsEmpty)
+        {
+            yield return new ResponseRedacted(ResponsePart.Section, Number: null, Version: null, Centre: null, titles, erased.Reason.Body);
+        }
     }
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Consultation, ConsultationEvent> happened)

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
-using NetworkBackend.Html;
 using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Consultations;
@@ -11,23 +9,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>The erasure of texts, and the search for what to erase.</summary>
 internal sealed partial class ConsultationGrain
 {
-    public async Task<bool> Mentions(Caller by, string words, CancellationToken cancellation)
-    {
-        if (Unknown(by) is not null)
-        {
-            return false;
-        }
+    public async Task<bool> Mentions(Caller by, string words, CancellationToken cancellation) =>
+        Unknown(by) is null && await textParts.Mention(by, words, cancellation);
 
-        var state = Journal.Durable.State;
-        var response = state.Response.Concerns(by) ? state.Response : JointResponse.None;
-        var statements = response.Verdicts.Where(it => response.ShowsVerdicts || it.Centre == by.Organisation);
-        var hashes =
-            response.Parts.Select(it => it.Stored).Union(statements.Select(it => it.TextHash).OfType<string>());
-        var bodies = await texts.Bodies([.. hashes], cancellation);
-        string[] all = [state.Profile.Title, .. response.Parts.Select(it => it.Title), .. bodies.Values];
-        return words.NormalizeLeniently().Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
-            .All(word => all.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
-    }
+    public async Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation) =>
+        Unknown(by) is null ? await textParts.With(by, words, cancellation) : [];
 
     public async Task<Outcome<ResponseView>> Redact(Command command, ResponseRedaction redaction, CancellationToken cancellation)
     {
@@ -37,14 +23,8 @@ internal sealed partial class ConsultationGrain
             return refusal; // before the whole history is read
         }
 
-        List<string> found = [];
-        await foreach (var (recorded, _) in Journal.History(cancellation))
-        {
-            var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
-            found.AddRange(response.TextsOf(change, EventTexts.HashOf(recorded.Payload), redaction));
-        }
-
-        ImmutableArray<string> hashes = [.. found.Distinct()];
+        var inventory = await textParts.Inventory(cancellation);
+        var hashes = inventory.HashesFor(redaction);
         var outcome = await Answer(
             command, it => it.Redact(command.By, redaction, hashes).Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
             ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)), cancellation);

@@ -16,7 +16,7 @@ namespace NetworkBackend.Consultations;
 [GrainType("consultation"), Reentrant]
 internal sealed partial class ConsultationGrain(
     IJournal<Consultation, ConsultationEvent> journal, ResponseTexts texts, ResponseViews views, ResponseDiscussion discussion, ResponseFindings findings,
-    ResponseFiles files, SubmissionOutbox outbox, IReadModel readModel, TimeProvider clock)
+    ResponseFiles files, JointTextParts textParts, SubmissionOutbox outbox, IReadModel readModel, TimeProvider clock)
     : ScheduledGrain<Consultation, ConsultationEvent>(journal, clock), IConsultationGrain
 {
     private ConsultationId Id => new(IdText);

@@ -14,83 +14,81 @@ internal sealed partial record JointResponse
     /// <summary>Why the caller cannot erase texts; null if they can.</summary>
     public Refusal? CannotRedact(Caller by) => ForLead(by);
 
-    /// <summary>The hashes of the texts in an event that a redaction concerns.</summary>
-    /// <param name="change">The event.</param>
-    /// <param name="title">The hash of the event's own texts: the title of a section.</param>
-    /// <param name="it">The redaction.</param>
-    public IEnumerable<string> TextsOf(ConsultationEvent change, string? title, ResponseRedaction it)
-    {
-        string?[] texts = (it.Part, change) switch
-        {
-            (ResponsePart.Section, SectionWritten { Section: var section }) when section.Number == it.Number && IsMeant(section, it) => [section.Stored, title],
-            (ResponsePart.Comment, Commented comment) when comment.Id == it.Number => [comment.Stored],
-            (ResponsePart.Amendment, AmendmentProposed { Amendment: var amendment }) when amendment.Id == it.Number => [amendment.Stored],
-            (ResponsePart.Amendment, AmendmentRejected amendment) when amendment.Id == it.Number => [amendment.ReasonHash],
-            (ResponsePart.Verdict, VerdictGiven { Verdict: var given }) when given.Centre == it.Centre && !(IsUnderWay && IsCurrent(given)) => [given.TextHash],
-            (ResponsePart.Reason, ResponseReopened reopened) => [reopened.ReasonHash],
-            (ResponsePart.Reason, ResponseAbandoned abandoned) => [abandoned.ReasonHash],
-            (ResponsePart.File, ResponseFileFixed { File: var file }) when file.Stored == FixedFile?.Stored => [file.Stored, file.Facts.Sender],
-            (_, ResponseSubmitted { Submission: var sent }) when it.Part == ResponsePart.File || IsInFile(it) =>
-                [sent.Stored, it.Part == ResponsePart.File ? sent.Facts.Sender : null],
-            _ => [],
-        };
-        return texts.OfType<string>();
-    }
-
-    /// <summary>The text in an event, and where a redaction of it is recorded; null if the event has none. Titles of sections are texts of their own.</summary>
-    public static (string Hash, ResponseRedacted Place)? PlaceOf(ConsultationEvent change)
-    {
-        return change switch
-        {
-            SectionWritten { Section: var it } => At(it.Stored, ResponsePart.Section, it.Number, it.Version),
-            Commented it => At(it.Stored, ResponsePart.Comment, it.Id),
-            AmendmentProposed { Amendment: var it } => At(it.Stored, ResponsePart.Amendment, it.Id),
-            AmendmentRejected it => At(it.ReasonHash, ResponsePart.Amendment, it.Id),
-            VerdictGiven { Verdict: { TextHash: { } text } it } => (text, new(ResponsePart.Verdict, null, null, it.Centre, [], "")),
-            ResponseReopened it => At(it.ReasonHash, ResponsePart.Reason),
-            ResponseAbandoned { ReasonHash: { } reason } => At(reason, ResponsePart.Reason),
-            ResponseSubmitted { Submission: var it } => At(it.Stored, ResponsePart.File),
-            _ => null,
-        };
-
-        static (string Hash, ResponseRedacted Place) At(string hash, ResponsePart part, int? number = null, int? version = null) =>
-            (hash, new(part, number, version, null, [], ""));
-    }
+    /// <summary>True for an answer to the text that is being worked on. Only its party can change its words.</summary>
+    public bool StillCounts(CentreVerdict verdict) => IsUnderWay && LapsedOn(verdict).IsEmpty;
 
     /// <param name="by">The caller.</param>
-    /// <param name="it">The requested redaction.</param>
+    /// <param name="redaction">The requested redaction.</param>
     /// <param name="texts">The hashes of all texts that it concerns, also of erased ones.</param>
-    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction it, ImmutableArray<string> texts) =>
-        CannotRedact(by) is { } refusal ? refusal
-        : texts.IsEmpty ? ConsultationRefusals.NoSuchText
-        : texts.Any(Standing(it).Contains) ? ConsultationRefusals.TextStillStands
-        : texts.RemoveAll(Redacted.Contains) is { IsEmpty: false } hit ? new ResponseRedacted(it.Part, it.Number, it.Version, it.Centre, hit, it.Reason)
-        : Decision.AlreadySo;
-
-    private JointResponse With(ResponseRedacted it) => this with
+    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
     {
-        Redacted = Redacted.Union(it.Hashes),
-        Sections = [.. Sections.Select(section => it.Part == ResponsePart.Section && section.Number == it.Number && section.Version == it.Version
-            ? section with { Title = "" } : section)],
-        OpenAmendments = it.Part == ResponsePart.Amendment ? OpenAmendments.RemoveAll(open => open.Id == it.Number) : OpenAmendments,
-    };
+        if (CannotRedact(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (texts.IsEmpty)
+        {
+            return ConsultationRefusals.NoSuchText;
+        }
+
+        if (texts.Intersect(TextsInUse(redaction)).Any())
+        {
+            return ConsultationRefusals.TextStillStands;
+        }
+
+        return Erasures(redaction, texts.RemoveAll(Redacted.Contains)).ToImmutableArray();
+    }
+
+    /// <summary>An open amendment that goes with its section gets an event of its own, which rejects it.</summary>
+    private IEnumerable<ConsultationEvent> Erasures(ResponseRedaction redaction, ImmutableArray<string> texts)
+    {
+        var amendments = OpenAmendments.Where(it => redaction.Part == ResponsePart.Section && texts.Contains(it.Stored));
+        foreach (var amendment in amendments)
+        {
+            yield return new ResponseRedacted(
+                ResponsePart.Amendment, amendment.Id, Version: null, Centre: null, [amendment.Stored], redaction.Reason);
+        }
+
+        if (!texts.IsEmpty)
+        {
+            yield return new ResponseRedacted(redaction.Part, redaction.Number, redaction.Version, redaction.Centre, texts, redaction.Reason);
+        }
+    }
+
+    private JointResponse With(ResponseRedacted erasure)
+    {
+        return this with
+        {
+            Redacted = Redacted.Union(erasure.Hashes),
+            Sections = [.. Sections.Select(it => IsErased(it) ? it with { Title = "" } : it)],
+            OpenAmendments = OpenAmendments.RemoveAll(it => (erasure.Part, erasure.Number) == (ResponsePart.Amendment, it.Id)),
+            Verdicts = Verdicts.RemoveAll(LosesLapsedReservation),
+        };
+
+        bool IsErased(Section section) =>
+            (erasure.Part, erasure.Number, erasure.Version) == (ResponsePart.Section, section.Number, section.Version);
+
+        // If the lead restored the earlier text, the signature would count again, without its reservation.
+        bool LosesLapsedReservation(CentreVerdict verdict)
+        {
+            var losesReservation = verdict.IsReservation && erasure.Hashes.Contains(verdict.TextHash!);
+            return losesReservation && IsUnderWay && !StillCounts(verdict);
+        }
+    }
 
     /// <summary>
-    /// The texts that others read or sign now. Nobody could write them anew once the response has ended, so that what is named can then be erased too.
+    /// The texts that others read or sign now. Once the work has ended, nobody can correct them, so the named one can be erased.
     /// </summary>
-    private HashSet<string> Standing(ResponseRedaction it) =>
-    [
-        .. Parts.Where(section => IsUnderWay || it.Part != ResponsePart.Section || section.Number != it.Number || section.Version != it.Version)
-            .Select(section => section.Stored),
-        .. Verdicts.Where(given => IsUnderWay || it.Part != ResponsePart.Verdict || given.Centre != it.Centre).Select(given => given.TextHash).OfType<string>(),
-    ];
+    private IEnumerable<string> TextsInUse(ResponseRedaction redaction)
+    {
+        var sections = Parts.Where(it => IsUnderWay || !NamesSection(it));
+        var verdicts = Verdicts.Where(it => !NamesVerdict(it) || StillCounts(it));
+        return sections.Select(it => it.Stored).Concat(verdicts.Select(it => it.TextHash).OfType<string>());
 
-    private bool IsMeant(Section section, ResponseRedaction it) =>
-        it.Version is { } version ? section.Version == version : section.Version < Sections[section.Number - 1].Version;
+        bool NamesSection(Section section) =>
+            (redaction.Part, redaction.Number, redaction.Version) == (ResponsePart.Section, section.Number, section.Version);
 
-    private bool IsCurrent(CentreVerdict given) => Verdicts.Any(it => it.Centre == given.Centre && it.TextHash == given.TextHash);
-
-    /// <summary>True if the submitted file contains what is erased.</summary>
-    private bool IsInFile(ResponseRedaction it) => it.Part is ResponsePart.Verdict or ResponsePart.Title
-        || (it.Part == ResponsePart.Section && Sections.Any(section => section.Number == it.Number && section.Version == it.Version));
+        bool NamesVerdict(CentreVerdict verdict) => redaction.Part == ResponsePart.Verdict && redaction.Centre == verdict.Centre;
+    }
 }

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Silo;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -152,7 +154,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         var search = $"/desk/{leadId}/svar?sok={name.ToUpperInvariant()}";
         await lead.Open(search);
         await lead.Follow("Ny lov");
-        Assert.Contains("Den ferdige filen blir også slettet.", lead.Text, StringComparison.Ordinal);
+        Assert.Contains("blir filen også slettet.", lead.Text, StringComparison.Ordinal);
 
         await lead.Press("Slett dette for godt", ("hva", part == "del" ? "del:1" : $"ord:{partyId}"));
 
@@ -164,6 +166,59 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.DoesNotContain(name, first.Text("text"), StringComparison.Ordinal);
         await lead.Open(search);
         Assert.Contains("Ingen av tekstene", lead.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_lapsed_no_loses_its_words_before_the_letter_is_made()
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "Åsmund er uenig."));
+        await Reload();
+        Assert.Null(lead.Page.QuerySelector($"[value='ord:{partyId}']"));
+        await Correct();
+
+        await lead.Press("Slett dette for godt", ("hva", $"ord:{partyId}"));
+        await lead.Press("Gi svar", ("svar", "Sign"));
+        await lead.Press(Finish);
+        await lead.Press(Sent);
+
+        var letter = await PublicPage();
+        Assert.Contains("Tar dissens", letter, StringComparison.Ordinal);
+        Assert.DoesNotContain("Åsmund", letter, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task a_signature_does_not_return_without_its_erased_reservation()
+    {
+        await Ask();
+        await Reload();
+        await party.Press("Gi svar", ("svar", "SignExcept"), ("ord", "Ikke det om Åsmund."));
+        await Correct();
+
+        await lead.Press("Slett dette for godt", ("hva", $"ord:{partyId}"));
+        await lead.Follow("Rett teksten");
+        await lead.Press("Lagre", ("tekst-del", Draft));
+
+        Assert.Contains($"{partyId}: har ikke svart", lead.Text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task the_contact_of_an_unsent_letter_is_found_and_erased()
+    {
+        await Ask();
+        await lead.Press("Gi svar", ("svar", "Sign"));
+        await lead.Press(Finish, ("kontakt", "Berit Vårbakk"));
+        await lead.Open($"/desk/{leadId}/svar");
+        await lead.Press("Søk", ("sok", "vårbakk"));
+        await lead.Follow("Ny lov");
+
+        await lead.Press("Slett dette for godt", ("hva", "Contact:"));
+
+        Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), "Vårbakk"));
+        await lead.Press(Finish);
+        await lead.Press(Sent);
+        (await gateway.Public.Get($"/v1/consultations/{id}/submission/file")).IsStatus(200);
     }
 
     [Fact]

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
-using NetworkBackend.Members;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Web.Desk.Layout;
 using NetworkBackend.Web.Desk.Updates;
@@ -9,7 +8,7 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
-/// <summary>Erases a section or a party's statement of a joint text on which the work has ended.</summary>
+/// <summary>Erases a part of a joint text.</summary>
 internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
@@ -19,17 +18,26 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             { Buttons = ["slett"] },
     ];
 
+    /// <summary>The value of a part in the form.</summary>
+    public static string KeyOf(TextPart part) => part.Kind switch
+    {
+        TextPartKind.Section => $"del:{part.Number}",
+        TextPartKind.Statement => $"ord:{part.Party}",
+        _ => $"{part.Kind}:{part.Number}{part.Party}",
+    };
+
     private async Task<DeskResponse> Erase(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var text = grains.Consultation(id);
-        var sections = (await text.Response(request.By, cancellation)).Value?.Sections ?? [];
-        if (RedactionIn(request, sections) is not { } redaction)
+        var parts = await text.Parts(request.By, words: "", cancellation);
+        var chosen = parts.FirstOrDefault(it => KeyOf(it) == request.Text("hva"));
+        if (request.Button != "slett" || chosen?.Erasure is not { } erasure)
         {
             return await page.Show(request.With(request.At.Words.ChooseWhatToErase), cancellation);
         }
 
-        var refusal = await Redact(request, text, redaction, cancellation);
-        var done = redaction.Part == ResponsePart.Section ? "tekstdel-slettet" : "uttalelse-slettet";
+        var refusal = await Redact(request, text, erasure with { Reason = request.At.Words.ErasedByCentre }, cancellation);
+        var done = chosen.Kind == TextPartKind.Statement ? "uttalelse-slettet" : "tekstdel-slettet";
         return await page.After(request, id, refusal, done, cancellation);
     }
 
@@ -52,19 +60,5 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
         }
 
         return (await text.Redact(request.Command(), redaction, cancellation)).Refusal;
-    }
-
-    private static ResponseRedaction? RedactionIn(DeskRequest request, ImmutableArray<SectionSummary> sections)
-    {
-        var reason = request.At.Words.ErasedByCentre;
-        var section = sections.FirstOrDefault(it => request.Text("hva") == $"del:{it.Number}");
-        return (request.Button, request.Text("hva").Split(':')) switch
-        {
-            ("slett", _) when section is not null =>
-                new(ResponsePart.Section, section.Number, section.Version, Centre: null, reason),
-            ("slett", ["ord", var name]) when OrganisationId.TryFrom(name, out var party) =>
-                new(ResponsePart.Verdict, Number: null, Version: null, party, reason),
-            _ => null,
-        };
     }
 }

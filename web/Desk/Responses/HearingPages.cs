@@ -27,6 +27,10 @@ public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own,
 
     /// <summary>The words that the listed texts contain; null for the whole list.</summary>
     public string? Sought { get; init; }
+
+    /// <summary>The parts of each listed text that contain all those words.</summary>
+    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> FoundIn { get; init; } =
+        ImmutableDictionary<ConsultationId, ImmutableArray<TextPart>>.Empty;
 }
 
 /// <summary>The model of a consultation's edit form.</summary>
@@ -126,7 +130,13 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             found.AddRange(some.Where((_, index) => matches[index]));
         }
 
-        ConsultationListModel list = new([.. found], Others: []) { Sought = words };
+        Dictionary<ConsultationId, ImmutableArray<TextPart>> parts = [];
+        foreach (var text in found)
+        {
+            parts[text.Id] = await grains.Consultation(text.Id).Parts(request.By, words, cancellation);
+        }
+
+        ConsultationListModel list = new([.. found], Others: []) { Sought = words, FoundIn = parts };
         return await renderer.Desk<ConsultationsPage>(request.At, list);
     }
 

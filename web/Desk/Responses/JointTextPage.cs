@@ -67,6 +67,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             Changed = await ChangedSinceAnswer(request, text, cancellation),
             Findings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
             Submission = (await text.Submission(request.By, cancellation)).Value,
+            Parts = response.Allows(ResponseAction.Redact) ? await text.Parts(request.By, words: "", cancellation) : [],
             Unanswered = waiting?.Unanswered ?? [],
             Removable = await text.RemovableParties(request.By, cancellation),
             PartyChanges = waiting?.PartyChanges ?? [],

@@ -21,6 +21,9 @@ public sealed record ManageResponseModel(ConsultationView Hearing, ResponseView?
     /// <summary>Unconfirmed findings of possible personal data.</summary>
     public ImmutableArray<FindingView> Findings { get; init; } = [];
 
+    /// <summary>For the lead: the parts, of which it can erase some.</summary>
+    public ImmutableArray<TextPart> Parts { get; init; } = [];
+
     public SubmissionView? Submission { get; init; }
 
     /// <summary>The numbers of sections where others wait for a reply from the organisation.</summary>

@@ -99,9 +99,9 @@ internal sealed class ResponseMessages : IDeskMessages
             "The text is corrected. Those who answered another text must answer again."),
         new(
             "tekstdel-slettet",
-            "Delen er slettet for godt. Det du ser nedenfor, står igjen.",
-            "Delen er sletta for godt. Det du ser nedanfor, står att.",
-            "The section is erased for good. What you see below remains."),
+            "Det du valgte, er slettet for godt. Gjelder det et navn, så søk etter det en gang til.",
+            "Det du valde, er sletta for godt. Gjeld det eit namn, så søk etter det ein gong til.",
+            "The part that you chose is erased for good. If this is about a name, search for it again."),
         new(
             "uttalelse-slettet",
             "Ordene deres er slettet for godt. Teksten, og om de sa ja eller nei, står igjen.",

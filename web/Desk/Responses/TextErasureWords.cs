@@ -1,8 +1,10 @@
+using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Words;
+using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
-/// <summary>The texts for erasing parts of a finished joint text.</summary>
+/// <summary>The texts for finding and erasing parts of a joint text.</summary>
 internal static class TextErasureWords
 {
     extension(DeskWords words)
@@ -22,22 +24,15 @@ internal static class TextErasureWords
             "Velg hva du vil slette.",
             "Vel kva du vil slette.",
             "Choose what to erase."];
-        public string WholeSection(string title) => words[
-            $"Hele teksten under {title}",
-            $"Heile teksten under {title}",
-            $"All the text under {title}"];
-        public string StatementOf(string party) => words[
-            $"Det {party} skrev i svaret sitt",
-            $"Det {party} skreiv i svaret sitt",
-            $"What {party} wrote in its answer"];
+        public string FoundInParts => words["Ordene står her:", "Orda står her:", "The words are in:"];
         public string ErasingPartMeans => words[
-            "Det forsvinner for godt, også tidligere versjoner. Du kan ikke angre.",
-            "Det forsvinn for godt, også tidlegare versjonar. Du kan ikkje angre.",
-            "It goes for good, with its earlier versions. You cannot undo this."];
+            "Det forsvinner for godt, med tidligere versjoner og endringsforslag. Du kan ikke angre.",
+            "Det forsvinn for godt, med tidlegare versjonar og endringsforslag. Du kan ikkje angre.",
+            "It goes for good, with its earlier versions and suggestions. You cannot undo this."];
         public string FileGoesToo => words[
-            "Den ferdige filen blir også slettet.",
-            "Den ferdige fila blir òg sletta.",
-            "The final file is erased too."];
+            "Står det i den ferdige filen, blir filen også slettet.",
+            "Står det i den ferdige fila, blir fila òg sletta.",
+            "If the final file contains it, the file is erased too."];
         public string EraseChosenPart => words["Slett dette for godt", "Slett dette for godt", "Erase this for good"];
         public string SectionIsErased => words[
             "Denne delen er slettet.",
@@ -51,5 +46,38 @@ internal static class TextErasureWords
             "Se hva som er offentlig nå",
             "Sjå kva som er offentleg no",
             "See what is public now"];
+
+        public string NameOfPart(TextPart part, SiteContext site)
+        {
+            var excerpt = words.Quote(part.Excerpt);
+            var section = part.Excerpt.Length > 0 ? excerpt : $"{words["del", "del", "section"]} {part.Number}";
+            var party = part.Party is { } id ? site.NameOf(id) : "";
+            return part.Kind switch
+            {
+                TextPartKind.Section => words[
+                    $"Hele teksten under {section}", $"Heile teksten under {section}", $"All the text under {section}"],
+                TextPartKind.EarlierVersions => words[
+                    $"Tidligere versjoner av {section}", $"Tidlegare versjonar av {section}", $"Earlier versions of {section}"],
+                TextPartKind.Contact => words[
+                    "Kontaktpersonen, med telefon og adresser",
+                    "Kontaktpersonen, med telefon og adresser",
+                    "The contact person, with telephone and addresses"],
+                TextPartKind.Statement => words[
+                    $"Det {party} skrev i svaret sitt", $"Det {party} skreiv i svaret sitt", $"What {party} wrote in its answer"],
+                TextPartKind.EarlierStatements => words[
+                    $"Det {party} skrev i tidligere svar",
+                    $"Det {party} skreiv i tidlegare svar",
+                    $"What {party} wrote in earlier answers"],
+                TextPartKind.Amendment => $"{words["Forslag", "Forslag", "Suggestion"]} {part.Number}: {excerpt}",
+                TextPartKind.Comment => $"{words["Kommentar", "Kommentar", "Comment"]} {part.Number}: {excerpt}",
+                TextPartKind.Reasons => words[
+                    "Begrunnelsene for å gi opp eller åpne igjen",
+                    "Grunngivingane for å gi opp eller opne igjen",
+                    "The reasons for giving up or reopening"],
+                TextPartKind.Receipt => words[
+                    "Kvitteringen eller resultatet", "Kvitteringa eller resultatet", "The receipt or the outcome"],
+                _ => words["Tittelen eller beskrivelsen", "Tittelen eller skildringa", "The title or the description"],
+            };
+        }
     }
 }

@@ -1,0 +1,60 @@
+using NetworkBackend.Members;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>The places in a joint text where people write freely.</summary>
+public enum TextPartKind
+{
+    /// <summary>Unspecified.</summary>
+    None,
+
+    /// <summary>The title, issuer, reference, questions and documents of the consultation.</summary>
+    Description,
+
+    /// <summary>The last version of a section, with its title.</summary>
+    Section,
+
+    /// <summary>The earlier versions of a section.</summary>
+    EarlierVersions,
+
+    /// <summary>The contact details in the letter.</summary>
+    Contact,
+
+    /// <summary>The statement in a party's last verdict.</summary>
+    Statement,
+
+    /// <summary>The statements that a party has replaced, or gave before it left.</summary>
+    EarlierStatements,
+
+    /// <summary>An amendment, with the reason for its rejection.</summary>
+    Amendment,
+
+    /// <summary>A comment.</summary>
+    Comment,
+
+    /// <summary>The reasons for reopening and abandoning the work.</summary>
+    Reasons,
+
+    /// <summary>The channel, receipt, reference and outcome of the submission, with their earlier values.</summary>
+    Receipt,
+}
+
+/// <summary>A part of a joint text, as the search finds it and the lead erases it.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Number">The number of the section, comment or amendment.</param>
+/// <param name="Party">The organisation whose statement it is.</param>
+[GenerateSerializer, Immutable, Alias("joint-text-part")]
+public sealed partial record TextPart(TextPartKind Kind, int? Number = null, OrganisationId? Party = null)
+{
+    /// <summary>The title of the section, or the first words of the comment or amendment; else empty.</summary>
+    [Id(0)]
+    public string Excerpt { get; init; } = "";
+
+    /// <summary>True if it has no words, usually because they were erased.</summary>
+    [Id(1)]
+    public bool IsEmpty { get; init; }
+
+    /// <summary>The request that erases it, with an empty reason; null if the caller cannot erase it now.</summary>
+    [Id(2)]
+    public ResponseRedaction? Erasure { get; init; }
+}

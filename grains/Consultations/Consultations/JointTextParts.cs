@@ -1,0 +1,121 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Callers;
+using NetworkBackend.Html;
+using NetworkBackend.Shared.Exports;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Consultations;
+
+/// <summary>Reads and searches the parts of the joint text whose grain it is created for.</summary>
+internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> journal, IEventStore store) : IScoped
+{
+    private const int ReadAtOnce = 200;
+    private const int ExcerptLength = 60;
+
+    public async Task<TextInventory> Inventory(CancellationToken cancellation)
+    {
+        List<RecordedText> found = [];
+        var response = JointResponse.None;
+        await foreach (var (recorded, after) in journal.History(cancellation))
+        {
+            var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
+            found.AddRange(RecordedText.In(change, EventTexts.HashOf(recorded.Payload)));
+            response = after.Response;
+        }
+
+        return new(response, [.. found]);
+    }
+
+    /// <inheritdoc cref="IConsultationGrain.Mentions"/>
+    public async Task<bool> Mention(Caller by, string words, CancellationToken cancellation)
+    {
+        var parts = await Read(by, cancellation);
+        return HasAll([.. parts.SelectMany(it => it.Texts)], words);
+    }
+
+    /// <inheritdoc cref="IConsultationGrain.Parts"/>
+    public async Task<ImmutableArray<TextPart>> With(Caller by, string words, CancellationToken cancellation)
+    {
+        var parts = await Read(by, cancellation);
+        var found = parts.Where(it => HasAll(it.Texts, words)).Select(it => it.Part);
+        return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
+    }
+
+    private static bool HasAll(string[] searched, string words) => words.NormalizeLeniently()
+        .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
+        .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
+
+    private async Task<List<ReadPart>> Read(Caller by, CancellationToken cancellation)
+    {
+        var state = journal.Durable.State;
+        List<ReadPart> read = [Description(state.Profile)];
+        if (!state.Response.Concerns(by))
+        {
+            return read;
+        }
+
+        var inventory = await Inventory(cancellation);
+        var parts = inventory.PartsFor(by);
+        var bodies = await Bodies(parts.SelectMany(it => it), cancellation);
+        foreach (var part in parts)
+        {
+            string[] written = [.. part.Select(it => WordsOf(it, bodies))];
+            var view = part.Key with
+            {
+                Excerpt = ExcerptOf(part.Key, written, state.Response),
+                IsEmpty = written.All(string.IsNullOrWhiteSpace),
+                Erasure = inventory.ErasureOf(part.Key, part.Last(it => it.Title is null), by),
+            };
+            read.Add(new(view, written));
+        }
+
+        return read;
+    }
+
+    /// <summary>Reads past the grain's cache, which can still have a receipt that a correction has erased.</summary>
+    private async Task<ImmutableDictionary<string, StoredText>> Bodies(IEnumerable<RecordedText> all, CancellationToken cancellation)
+    {
+        var bodies = ImmutableDictionary<string, StoredText>.Empty;
+        var hashes = all.Where(it => it.Title is null).Select(it => it.Hash).Distinct();
+        foreach (var some in hashes.Chunk(ReadAtOnce))
+        {
+            bodies = bodies.AddRange(await store.ReadTexts(journal.Stream, some, cancellation));
+        }
+
+        return bodies;
+    }
+
+    private static ReadPart Description(ConsultationProfile profile) => new(
+        new(TextPartKind.Description),
+        [profile.Title, profile.Issuer, profile.Reference ?? "", .. profile.Questions, .. profile.Documents.Select(it => it.Title)]);
+
+    private static string WordsOf(RecordedText text, ImmutableDictionary<string, StoredText> bodies)
+    {
+        var stored = text.Title ?? bodies.GetValueOrDefault(text.Hash)?.Body ?? "";
+        if (text.Role != TextRole.Contact || stored.Length == 0)
+        {
+            return stored;
+        }
+
+        // People group the digits of a number in different ways.
+        var sender = JournalJson.Read<ResponseSender>(stored);
+        var number = sender.Telephone.Replace(" ", "", StringComparison.Ordinal);
+        return $"{sender.Contact} {number} {sender.Email} {sender.Address}";
+    }
+
+    private static string ExcerptOf(TextPart part, string[] written, JointResponse response) => part.Kind switch
+    {
+        TextPartKind.Section or TextPartKind.EarlierVersions => response.Sections.FirstOrDefault(it => it.Number == part.Number)?.Title ?? "",
+        TextPartKind.Comment or TextPartKind.Amendment => Beginning(string.Join(' ', written)),
+        _ => "",
+    };
+
+    private static string Beginning(string text)
+    {
+        StringInfo line = new(text.ReplaceLineEndings(" ").Trim());
+        return line.LengthInTextElements <= ExcerptLength ? line.String : $"{line.SubstringByTextElements(0, ExcerptLength)}…";
+    }
+
+    private sealed record ReadPart(TextPart Part, string[] Texts);
+}
