@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace NetworkBackend.Tests.Site;
 
-/// <summary>Finds text that fits on a page but cannot be read. The site's style breaks any word that has no room, so the page's width never shows this.</summary>
+/// <summary>Finds text that fits on a page but cannot be read. The style breaks any word without room, so the width hides this.</summary>
 internal static class BrokenWords
 {
     /// <summary>Longer compounds do not fit on a phone at 200 %, whatever the layout is. Nor do e-mail and web addresses.</summary>
