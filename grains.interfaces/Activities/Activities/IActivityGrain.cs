@@ -304,6 +304,12 @@ public interface IActivityGrain : ITells, IActsWhenDue
     [Alias("waitlist-journal")]
     Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(Caller by, SeatCursor? after, int limit, CancellationToken cancellation);
 
+    /// <summary>When an offer would expire if its time to answer began now; null without an offer. For the mailer. It changes nothing.</summary>
+    [Alias("restarted-offer-deadline")] Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation);
+
+    /// <summary>Called by the mailer when an offer's delayed e-mail has left. Gives the offer the deadline that it states. Safe to repeat.</summary>
+    [Alias("extend-offer")] Task ExtendOffer(MailedOffer offer, CancellationToken cancellation);
+
     /// <summary>Removes its network for good. Page and participants stay. For leaders of the network's coordinators. Idempotent.</summary>
     [Alias("remove-network")] Task<Outcome<NetworkRemoval>> RemoveNetwork(
         Command command, NetworkRemoval removal, CancellationToken cancellation);

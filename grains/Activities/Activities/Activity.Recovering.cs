@@ -5,7 +5,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>What becomes of an activity after a restore and after downtime.</summary>
+/// <summary>What becomes of an activity after a restore, downtime or delayed e-mail.</summary>
 internal sealed partial record Activity
 {
     /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
@@ -54,6 +54,37 @@ internal sealed partial record Activity
     {
         var expiring = Seats.EndedBy(now).Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
         return RenewAnswers(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
+    }
+
+    /// <summary>When an offer would expire if its time to answer began now, but no sooner than it does. Null without an offer, and after the start.</summary>
+    public DateTimeOffset? RestartedOfferDeadline(RegistrationId id, DateTimeOffset now)
+    {
+        if (!IsTaking(now) || Seats.Find(id) is not { State: RegistrationState.Offered } who)
+        {
+            return null;
+        }
+
+        var restarted = Giving(now).OfferUntil;
+        return restarted > who.OfferUntil ? restarted : who.OfferUntil;
+    }
+
+    /// <summary>Gives an offer the deadline that its delayed e-mail has stated.</summary>
+    public Decision<ActivityEvent> ExtendOffer(MailedOffer offer, DateTimeOffset now)
+    {
+        if (!IsTaking(now) || Seats.Find(offer.Registration) is not { State: RegistrationState.Offered } who)
+        {
+            return Decision.AlreadySo;
+        }
+
+        // The activity may have been moved to an earlier time while the e-mail was being sent.
+        var until = Earlier(offer.Until, Schedule.NextStart(now));
+        if (until <= who.OfferUntil)
+        {
+            return Decision.AlreadySo;
+        }
+
+        SeatChange extended = new(who.Id, who.State, who.Mode, who.Cause, until, who.ChooseUntil);
+        return new SeatsChanged([extended]) { IsMailed = true };
     }
 
     private Decision<ActivityEvent> ConfirmSchedule(bool isEntered, DateTimeOffset now) =>

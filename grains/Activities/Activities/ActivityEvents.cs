@@ -240,6 +240,10 @@ internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : Activi
     /// <summary>The link with which somebody at the door did it; null for everybody else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DoorKey? Door { get; init; }
+
+    /// <summary>True if an e-mail has already stated the change, so that it needs no notification.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsMailed { get; init; }
 }
 
 /// <summary>The link between registrations and persons was deleted.</summary>

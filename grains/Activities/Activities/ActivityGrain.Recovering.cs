@@ -5,9 +5,22 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>What protects participants from downtime and from a restore.</summary>
+/// <summary>What protects participants from downtime, delayed e-mail and a restore.</summary>
 internal sealed partial class ActivityGrain
 {
+    public async Task<DateTimeOffset?> RestartedOfferDeadline(RegistrationId id, CancellationToken cancellation) =>
+        (await Current(cancellation))?.State.RestartedOfferDeadline(id, Clock.Now());
+
+    public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
+    {
+        Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
+        var outcome = await Record(command, it => it.ExtendOffer(offer, Clock.Now()), AppendExtras.Silent, cancellation);
+        if (!outcome.Succeeded)
+        {
+            throw StorageException.Contended();
+        }
+    }
+
     protected override async Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
         var renewed = await registrants.Renewed(Id, cancellation);

@@ -27,7 +27,7 @@ internal static class ActivityRows
             ParticipantsNotified it => it.Registrations.Select(id => (id, (string?)"activity.reshaped")),
             ActivityReshaped { IsCompared: false } when happened.Before.IsPublic =>
                 happened.Before.Seats.All.Values.Where(it => it is { IsActive: true, GetsNotices: true }).Select(it => (it.Id, (string?)"activity.reshaped")),
-            SeatsChanged it => it.Changes
+            SeatsChanged { IsMailed: false } it => it.Changes
                 .Where(change => change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.GetsNotices)
                 .Select(change => (change.Registration, Type(change))),
             _ => [],

@@ -155,6 +155,11 @@ internal sealed partial class MailDelivery(
             _arrived[key] = written = now;
         }
 
+        if (written.ReportArrival is { } report)
+        {
+            await report(CancellationToken.None);
+        }
+
         await queue.Arrived(mail, [.. written.WhenSettled, .. written.WhenArrived], CancellationToken.None);
         _arrived.TryRemove(key, out _);
     }

@@ -41,6 +41,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     public static Statement Forget(string recipient, string type) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {recipient} AND (type = {type} OR next IS NULL)");
 
+    /// <summary>True if a message was refused before, or has waited for the mail server.</summary>
+    public bool IsDelayed(QueuedMail mail) => mail.Attempts > 0 || mail.At < clock.Now() - late;
+
     /// <summary>Removes the messages to people who were erased.</summary>
     public async Task Clean(CancellationToken cancellation)
     {

@@ -15,6 +15,9 @@ internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statemen
 
     /// <summary>What to record only when it has arrived.</summary>
     public ImmutableArray<Statement> WhenArrived { get; init; } = [];
+
+    /// <summary>Tells a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to repeat.</summary>
+    public Func<CancellationToken, Task>? ReportArrival { get; init; }
 }
 
 /// <summary>Decides who gets e-mail, and writes it: to participants, and to staff.</summary>

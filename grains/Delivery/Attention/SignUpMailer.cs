@@ -112,6 +112,12 @@ internal sealed class SignUpMailer(
             return WrittenMail.Unneeded;
         }
 
+        var restarted = await RestartedOffer(mail, of, signUp.Registration, cancellation);
+        if (restarted is not null)
+        {
+            signUp = signUp with { Registration = signUp.Registration with { OfferExpires = restarted.Until } };
+        }
+
         var (untold, told) = await Untold(mail, cancellation);
         var (subject, text) = await Compose(
             mail.Type, schedule with { Untold = untold }, signUp, message, cancellation);
@@ -122,7 +128,24 @@ internal sealed class SignUpMailer(
         return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
         {
             WhenArrived = [confirmed, .. told],
+            ReportArrival = restarted is null ? null : token => grains.Activity(of).ExtendOffer(restarted, token),
         };
+    }
+
+    /// <summary>
+    /// The later deadline for a delayed message that can be the first news of an offer; null for other messages.
+    /// It is recorded only when the message has left, so that failed attempts hold no seat.
+    /// </summary>
+    private async Task<MailedOffer?> RestartedOffer(QueuedMail mail, ActivityId activity, RegistrationView registration, CancellationToken cancellation)
+    {
+        var tellsOfSeat = mail.Type is SignUpMail.Offered or ParticipantMail.Reshaped or ParticipantMail.SignedUp;
+        if (registration.OfferExpires is null || !tellsOfSeat || !queue.IsDelayed(mail))
+        {
+            return null;
+        }
+
+        var deadline = await grains.Activity(activity).RestartedOfferDeadline(registration.Id, cancellation);
+        return deadline is { } until ? new(registration.Id, until) : null;
     }
 
     /// <summary>Other sign-ups are mentioned only to a mailbox that gets their e-mail anyway.</summary>

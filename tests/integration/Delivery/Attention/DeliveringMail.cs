@@ -193,10 +193,45 @@ public class DeliveringMail
         Assert.Equal(4, silo.Get<MailMetrics>().Age.Days);
 
         post.Refused.Clear();
+        post.Sent.Clear();
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
+        await AssertOneMailWithDeadline(silo, clock.Now.AddHours(48));
         Assert.False(await IsAskedToRing(silo));
         Assert.Equal(TimeSpan.Zero, silo.Get<MailMetrics>().Age);
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
+    }
+
+    [Theory, Trait("Size", "long")]
+    [InlineData(true, (48 * 60) - 2), InlineData(true, 20)]
+    [InlineData(false, 6), InlineData(false, 47 * 60)]
+    public async Task the_time_to_answer_begins_when_the_delayed_mail_leaves(bool isServerDown, int minutes)
+    {
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var silo = await Begin(database, seats: 1);
+        await OfferToEva(silo, isServerDown ? MailFault.Server : MailFault.Message);
+        post.Refused.Clear();
+        post.Sent.Clear();
+
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromMinutes(minutes)));
+
+        await AssertOneMailWithDeadline(silo, clock.Now.AddHours(48));
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(47)));
+        Assert.False(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
+    }
+
+    [Fact, Trait("Size", "long")]
+    public async Task a_delayed_mail_on_the_last_day_states_the_start_as_the_deadline()
+    {
+        await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
+        await using var silo = await Begin(database, seats: 1);
+        clock.Now = Starts.AddHours(-50);
+        await OfferToEva(silo, MailFault.Server);
+        post.Refused.Clear();
+        post.Sent.Clear();
+
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(47)));
+
+        await AssertOneMailWithDeadline(silo, Starts);
     }
 
     [Fact]
@@ -206,7 +241,11 @@ public class DeliveringMail
         await using var silo = await Begin(database, seats: 1);
         await OfferToEva(silo, MailFault.Message);
 
-        var hours = 0;
+        var deadline = await OfferDeadline(silo);
+        Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(6)));
+        Assert.Equal(deadline, await OfferDeadline(silo));
+
+        var hours = 6;
         while (hours < 10 * 24 && await IsOfferedAfter(silo, TimeSpan.FromHours(6)))
         {
             hours += 6;
@@ -233,6 +272,17 @@ public class DeliveringMail
         await Round(silo);
         return (await activity.Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value is [_];
     }
+
+    private async Task AssertOneMailWithDeadline(SiloHost silo, DateTimeOffset deadline)
+    {
+        await Round(silo);
+        Assert.Equal(deadline, await OfferDeadline(silo));
+        var mail = Assert.Single(post.Sent, it => it.Address == Eva);
+        Assert.Contains($"Svar innen {MailDates.Time(deadline, new("nb"))}.", mail.Text, StringComparison.Ordinal);
+    }
+
+    private static async Task<DateTimeOffset?> OfferDeadline(SiloHost silo) =>
+        (await silo.Grains.Activity(id).Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value.Single().OfferExpires;
 
     private static async Task<bool> IsAskedToRing(SiloHost silo)
     {

@@ -48,6 +48,41 @@ public class OffersRunningOut
     }
 
     [Fact]
+    public void a_restarted_deadline_is_the_whole_time_to_answer_or_the_start()
+    {
+        Assert.Equal(end.AddHours(47), offered.RestartedOfferDeadline(Id(2), end.AddHours(-1)));
+        Assert.Equal(Starts, offered.RestartedOfferDeadline(Id(2), Starts.AddHours(-1)));
+        Assert.Null(offered.RestartedOfferDeadline(Id(2), Starts));
+        Assert.Null(offered.RestartedOfferDeadline(Id(3), Noon));
+    }
+
+    [Fact]
+    public void a_mailed_deadline_extends_an_offer_once_and_never_shortens_it()
+    {
+        MailedOffer mailed = new(Id(2), end.AddHours(5));
+
+        var extended = offered.After(it => it.ExtendOffer(mailed, Noon));
+
+        Assert.Equal(mailed.Until, extended.NextDue);
+        Assert.Equal("so", Word(extended.ExtendOffer(mailed, Noon)));
+        Assert.Equal("so", Word(extended.ExtendOffer(mailed with { Until = end }, Noon)));
+    }
+
+    [Fact]
+    public void a_change_while_the_mail_is_sent_overrules_the_mailed_deadline()
+    {
+        Activity[] changed =
+        [
+            offered.After(it => it.AcceptOffer(Id(2), Noon)),
+            offered.After(it => it.Cancel(Id(2), true, Noon)),
+            offered.Halted(ActivityShape.Cancelled),
+            offered.Reshaped(To(ActivityShape.Physical).At(Noon.AddHours(10))),
+        ];
+
+        Assert.All(changed, it => Assert.Equal("so", Word(it.ExtendOffer(new(Id(2), end.AddHours(5)), Noon))));
+    }
+
+    [Fact]
     public void run_out_once()
     {
         var over = offered.After(it => it.Due(end));
