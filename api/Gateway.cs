@@ -75,13 +75,12 @@ internal static class Gateway
     /// <param name="connects">True if the grains run in other processes.</param>
     public static void MapGateway(this WebApplication app, bool whole = true, bool connects = false)
     {
-        if (app.Services.GetRequiredService<GatewayOptions>().TrustedProxies.Count > 0)
+        if (app.Services.GetService<StartOptions>()?.PublicAddress is { } publicAddress)
         {
-            if (app.Services.GetService<StartOptions>()?.PublicAddress is { } publicAddress)
-            {
-                app.UseMiddleware<ProxyHeadersMiddleware>(publicAddress);
-            }
-
+            app.UseMiddleware<ProxyHeadersMiddleware>(publicAddress);
+        }
+        else if (app.Services.GetRequiredService<GatewayOptions>().TrustedProxies.Count > 0)
+        {
             app.UseForwardedHeaders();
         }
 
@@ -173,7 +172,7 @@ internal static class Gateway
         }
     }
 
-    private static void Believe(ForwardedHeadersOptions forwarded, IReadOnlyList<string> proxies)
+    internal static void Believe(ForwardedHeadersOptions forwarded, IReadOnlyList<string> proxies)
     {
         forwarded.ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto;
         forwarded.KnownProxies.Clear();

@@ -41,6 +41,7 @@ spec:
             - { name: NETWORK_DRAIN_DELAY_SECONDS, value: "15" }
             - { name: NETWORK_DRAIN_SECONDS, value: "20" }
             # Set NETWORK_TRUSTED_PROXIES to the network of the ingress, so that rate limits apply to each client and not to the ingress.
+            # Set NETWORK_PUBLIC_ADDRESS here and in silos.yaml. The gateway then warns if the ingress causes wrong links.
             - { name: NETWORK_OTLP_ENDPOINT, value: "http://collector.observability:4318" }
             - { name: OTEL_METRIC_EXPORT_INTERVAL, value: "15000" }
             - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

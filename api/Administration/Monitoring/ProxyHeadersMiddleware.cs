@@ -1,58 +1,113 @@
 using System.Net;
+using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.Extensions.Options;
 using NetworkBackend.Web.Desk.Operation;
 
 namespace NetworkBackend.Api.Monitoring;
 
 /// <summary>
-/// Warns of a trusted proxy that hides the public host or scheme, because links are built from the request.
-/// It has to run before the forwarded headers are applied.
+/// Applies a trusted proxy's headers, and warns if the request would then give wrong links. It does both, because
+/// applying the headers removes the signs that the request was forwarded.
 /// </summary>
 internal sealed partial class ProxyHeadersMiddleware(
-    RequestDelegate next, Uri publicAddress, GatewayOptions options, MissingProxyHeaders missing,
-    ILogger<ProxyHeadersMiddleware> log)
+    RequestDelegate next, Uri publicAddress, IOptions<ForwardedHeadersOptions> options, ProxyFaults faults,
+    ILoggerFactory logs)
 {
-    private const string SchemeHeader = "X-Forwarded-Proto";
+    /// <summary>Loopback, private (RFC 1918, RFC 4193), and the range that many clusters give to pods (RFC 6598).</summary>
+    private static readonly System.Net.IPNetwork[] privateNetworks =
+    [
+        .. "127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 100.64.0.0/10"
+            .Split(' ').Select(it => System.Net.IPNetwork.Parse(it)),
+    ];
 
-    private readonly IPNetwork[] _proxies = [.. options.TrustedProxies.Select(it => IPNetwork.Parse(it))];
+    private readonly ForwardedHeadersMiddleware _forwardedHeaders = new(next, logs, options);
+    private readonly ILogger _log = logs.CreateLogger<ProxyHeadersMiddleware>();
 
     public Task InvokeAsync(HttpContext http)
     {
-        var request = http.Request;
-        if (!publicAddress.IsLoopback && IsLoopback(request.Host.Host))
+        if (http.Connection.RemoteIpAddress is not { } peer)
         {
-            Report(http, "Host");
+            return next(http);
         }
 
-        var hasScheme = request.IsHttps || request.Headers[SchemeHeader].ToString().Length > 0;
-        if (!hasScheme && publicAddress.Scheme == Uri.UriSchemeHttps)
+        var isTrusted = options.Value.KnownIPNetworks.Any(it => it.Contains(peer));
+        var isForwarded = IsForwarded(http.Request, peer, isTrusted);
+        if (isTrusted)
         {
-            Report(http, SchemeHeader);
+            _forwardedHeaders.ApplyForwarders(http);
+        }
+
+        if (isForwarded)
+        {
+            CheckHost(http.Request.Host.Host);
+            CheckScheme(http.Request.Scheme, peer, isTrusted);
         }
 
         return next(http);
     }
 
-    private static bool IsLoopback(string host) => host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
-
-    /// <summary>Health checks and the operator's scripts come from the proxy's machine too, and bypass it.</summary>
-    private static bool IsForwarded(HttpRequest request)
+    /// <summary>
+    /// Health checks and the operator's scripts come from the proxy's machine too, and bypass it. Anybody on the
+    /// internet can send a proxy's headers.
+    /// </summary>
+    private static bool IsForwarded(HttpRequest request, IPAddress peer, bool isTrusted)
     {
-        var isFromBrowser = request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal);
-        var isHealthCheck = request.Path.StartsWithSegments("/health", StringComparison.Ordinal);
-        return !isHealthCheck && (isFromBrowser || request.Headers.ContainsKey("X-Forwarded-For"));
+        if (request.Path.StartsWithSegments("/health", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        var namesClient = request.Headers.ContainsKey("X-Forwarded-For");
+        if (!isTrusted)
+        {
+            return namesClient && privateNetworks.Any(it => it.Contains(peer));
+        }
+
+        return namesClient || request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal);
     }
 
-    private void Report(HttpContext http, string header)
+    /// <summary>Another domain is no fault, because the site can have several.</summary>
+    private void CheckHost(string host)
     {
-        var isTrusted = http.Connection.RemoteIpAddress is { } peer && _proxies.Any(it => it.Contains(peer));
-        if (isTrusted && IsForwarded(http.Request) && missing.Note(header))
+        if (publicAddress.IsLoopback || host.Equals(publicAddress.Host, StringComparison.OrdinalIgnoreCase))
         {
-            NotPassed(header, publicAddress);
+            return;
+        }
+
+        var isInternal = IPAddress.TryParse(host, out _) || !host.TrimEnd('.').Contains('.', StringComparison.Ordinal);
+        if (isInternal && faults.Note(ProxyFault.Host))
+        {
+            WrongHost(publicAddress);
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "The reverse proxy does not pass the header {Header}, so private links and feeds "
-        + "do not lead to {PublicAddress}. Set that header in the proxy's configuration")]
-    private partial void NotPassed(string header, Uri publicAddress);
+    private void CheckScheme(string scheme, IPAddress peer, bool isTrusted)
+    {
+        if (scheme.Equals(publicAddress.Scheme, StringComparison.OrdinalIgnoreCase))
+        {
+            return;
+        }
+
+        if (isTrusted && faults.Note(ProxyFault.Scheme))
+        {
+            WrongScheme(publicAddress);
+        }
+
+        if (!isTrusted && faults.Note(ProxyFault.Untrusted))
+        {
+            Untrusted(peer, publicAddress);
+        }
+    }
+
+    [LoggerMessage(LogLevel.Warning, "The reverse proxy passes an IP address or an internal name as the host, so private "
+        + "links and feeds do not lead to {PublicAddress}. Let it pass the visitor's header Host")]
+    private partial void WrongHost(Uri publicAddress);
+
+    [LoggerMessage(LogLevel.Warning, "The reverse proxy does not pass the scheme of {PublicAddress}, so private links "
+        + "and feeds get another. Correct its header X-Forwarded-Proto, or --public-address")]
+    private partial void WrongScheme(Uri publicAddress);
+
+    [LoggerMessage(LogLevel.Warning, "The reverse proxy at {Peer} is not trusted, so private links and feeds do not get "
+        + "the scheme of {PublicAddress}. If the proxy is yours, add it to --trusted-proxies")]
+    private partial void Untrusted(IPAddress peer, Uri publicAddress);
 }

@@ -200,8 +200,8 @@ internal sealed record StartOptions
     public Uri? SourcesContact { get; init; }
 
     /// <summary>
-    /// The public URL of this installation, e.g. https://nettverk.example.org. Needed to subscribe to the hubs of sources (WebSub); otherwise sources are only
-    /// polled.
+    /// The public URL of this installation, e.g. https://nettverk.example.org. Give it to every server. Silos need it for e-mail and to subscribe to the hubs
+    /// of sources (WebSub), and gateways to warn of a reverse proxy that causes wrong links.
     /// </summary>
     public Uri? PublicAddress { get; init; }
 

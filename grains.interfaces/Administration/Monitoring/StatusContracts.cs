@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using NetworkBackend.Attention;
+using NetworkBackend.Hearings;
 using NetworkBackend.Restores;
 
 namespace NetworkBackend.Monitoring;
@@ -123,4 +124,8 @@ public sealed partial record InstallationStatus(
     /// <summary>What the last restore has lost; null if there was none.</summary>
     [Id(2)]
     public LostPeriod? LastRestore { get; init; }
+
+    /// <summary>The lists and pages of hearings that cannot be read. Also empty if their silo did not respond in time.</summary>
+    [Id(3)]
+    public ImmutableArray<HearingFailure> HearingFailures { get; init; } = [];
 }

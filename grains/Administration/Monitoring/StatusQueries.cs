@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using NetworkBackend.Attention;
 using NetworkBackend.Callers;
+using NetworkBackend.Hearings;
 using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Removals;
@@ -20,7 +22,8 @@ internal static class StatusRefusals
 /// </summary>
 [GrainType("status-queries"), StatelessWorker, Reentrant]
 internal sealed class StatusQueries(
-    ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes, ClockWatch clock, LastRestore restore)
+    ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes, ClockWatch clock, LastRestore restore,
+    HearingLists hearingLists)
     : Grain, IStatusQueries
 {
     public async Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation)
@@ -34,6 +37,7 @@ internal sealed class StatusQueries(
         var askedDatabase = probes.Ask(database.Read, cancellation);
         var askedClock = probes.Ask(clock.Status, cancellation);
         var askedMailer = Mail(cancellation);
+        var askedHearings = HearingFailures(cancellation);
         var (silos, grains) = await askedSilos;
         var (mail, trouble) = await askedMailer;
         return new InstallationStatus(silos, grains, database.Engine, (await askedDatabase).Value, mail, trouble, census.HasDashboard())
@@ -41,7 +45,19 @@ internal sealed class StatusQueries(
             Disk = database.Disk,
             Clock = (await askedClock).Value,
             LastRestore = restore.Lost,
+            HearingFailures = await askedHearings,
         };
+    }
+
+    private async Task<ImmutableArray<HearingFailure>> HearingFailures(CancellationToken cancellation)
+    {
+        if (hearingLists.Addresses.IsEmpty)
+        {
+            return [];
+        }
+
+        var (hasResponded, failures) = await probes.Ask(GrainFactory.HearingWatch.Failures, cancellation);
+        return hasResponded ? failures : [];
     }
 
     private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) => !post.IsOpen ? (MailState.Off, null)

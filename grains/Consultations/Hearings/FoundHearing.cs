@@ -74,21 +74,32 @@ internal static partial class HearingReader
     /// <summary>The page of a hearing, up to its id.</summary>
     public const string Stortinget = "https://www.stortinget.no/no/Hva-skjer-pa-Stortinget/Horing/horing/?h=";
 
-    /// <summary>The hearings in a list, which is either the JSON of Stortinget's open data or a feed.</summary>
-    public static ImmutableArray<FoundHearing> List(FetchResult.Content content, DateTimeOffset now)
+    /// <summary>The hearings in the JSON of Stortinget's open data, or in a feed. Null for anything else, such as a robot check.</summary>
+    public static ImmutableArray<FoundHearing>? TryList(FetchResult.Content content, DateTimeOffset now)
     {
         var text = FeedText.Of(content.Body.Span, content.ContentType, new()).TrimStart('\uFEFF').TrimStart();
-        return text.StartsWith('{') ? OfStortinget(text)
-            : [
-                .. from item in FeedReader.Read(content.Body, content.ContentType, content.At, now).Items
-                   let address = Links.Clean(item.Address)
-                   where item.Title is { Length: > 0 } && address is not null
-                   let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
-                   select new FoundHearing(new(address), item.Title!, author ?? UnknownIssuer(content.At), null, null)
-                   {
-                       Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}", Listed = new(item.Address!), IsIssuerUnknown = author is null,
-                   },
-            ];
+        if (text.StartsWith('{'))
+        {
+            return OfStortinget(text);
+        }
+
+        var feed = FeedReader.Read(content.Body, content.ContentType, content.At, now);
+        if (feed.Format is SourceFormat.None or SourceFormat.Page)
+        {
+            return null;
+        }
+
+        return
+        [
+            .. from item in feed.Items
+               let address = Links.Clean(item.Address)
+               where item.Title is { Length: > 0 } && address is not null
+               let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
+               select new FoundHearing(new(address), item.Title!, author ?? UnknownIssuer(content.At), null, null)
+               {
+                   Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}", Listed = new(item.Address!), IsIssuerUnknown = author is null,
+               },
+        ];
     }
 
     /// <summary>
@@ -124,17 +135,17 @@ internal static partial class HearingReader
         DateTime.TryParseExact($"{day}.{month}.{year}", "d.M.yyyy", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at)
             ? at.AddHours(23).AddMinutes(59) : null;
 
-    private static ImmutableArray<FoundHearing> OfStortinget(string json)
+    private static ImmutableArray<FoundHearing>? OfStortinget(string json)
     {
         try
         {
             using var document = JsonDocument.Parse(json);
-            return !document.RootElement.TryGetProperty("horinger_liste", out var list) || list.ValueKind != JsonValueKind.Array ? []
+            return !document.RootElement.TryGetProperty("horinger_liste", out var list) || list.ValueKind != JsonValueKind.Array ? null
                 : [.. list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object).Select(OfStortinget).OfType<FoundHearing>()];
         }
         catch (JsonException)
         {
-            return [];
+            return null;
         }
     }
 

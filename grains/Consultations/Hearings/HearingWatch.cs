@@ -1,4 +1,4 @@
-using System.Text;
+using System.Collections.Immutable;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Callers;
 using NetworkBackend.Consultations;
@@ -9,7 +9,6 @@ using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Texts;
-using NetworkBackend.Sources.Fetching;
 
 namespace NetworkBackend.Hearings;
 
@@ -19,7 +18,7 @@ namespace NetworkBackend.Hearings;
 /// </summary>
 [GrainType("hearing-watch")]
 internal sealed partial class HearingWatch(
-    HearingLists lists, SourceFetcher fetcher, SeenHearings seenHearings, TimeProvider clock, ILogger<HearingWatch> log)
+    HearingLists lists, HearingFetcher fetcher, SeenHearings seenHearings, TimeProvider clock, ILogger<HearingWatch> log)
     : PollingGrain(clock), IHearingWatchGrain
 {
     private static readonly TimeSpan betweenReadings = TimeSpan.FromHours(1);
@@ -28,6 +27,8 @@ internal sealed partial class HearingWatch(
 
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? Rest => null;
+
+    public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) => Task.FromResult(fetcher.Failures);
 
     /// <summary>Never throws, because the next pass tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
@@ -49,6 +50,7 @@ internal sealed partial class HearingWatch(
                 }
 
                 await RecheckPages(cancellation);
+                fetcher.CompletePass();
             }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -72,14 +74,7 @@ internal sealed partial class HearingWatch(
 
     private async Task Read(Uri address, OrganisationId owner, CancellationToken cancellation)
     {
-        if (await fetcher.Fetch(new(address, null, null, "application/rss+xml, application/json, application/xml;q=0.9"),
-            cancellation) is not FetchResult.Content content)
-        {
-            NotRead(address.IdnHost);
-            return;
-        }
-
-        foreach (var hearing in HearingReader.List(content, Clock.GetUtcNow()))
+        foreach (var hearing in await fetcher.List(address, cancellation))
         {
             await Apart(() => Compare(hearing, owner, cancellation));
         }
@@ -123,7 +118,7 @@ internal sealed partial class HearingWatch(
     /// <summary>A feed has only the title. A page without a future deadline is not read again.</summary>
     private async Task DiscoverByPage(FoundHearing listed, OrganisationId owner, CancellationToken cancellation)
     {
-        if (await Page(listed.Address, cancellation) is not { } page)
+        if (await fetcher.Page(listed.Address, cancellation) is not { } page)
         {
             return;
         }
@@ -191,13 +186,18 @@ internal sealed partial class HearingWatch(
         }
     }
 
-    /// <summary>Checks the pages of hearings with a future deadline once a day.</summary>
+    /// <summary>Checks the pages of hearings with a future deadline once a day, and in each pass while they cannot be read.</summary>
     private async Task RecheckPages(CancellationToken cancellation)
     {
         foreach (var seen in await seenHearings.ToRecheck(cancellation))
         {
+            if (await fetcher.Page(new(seen.Address), cancellation) is not { } page)
+            {
+                continue;
+            }
+
             await seenHearings.Save(seen, cancellation);
-            var deadline = DeadlineOn(await Page(new(seen.Address), cancellation) ?? "");
+            var deadline = DeadlineOn(page);
             if (deadline is not null && await ConsultationOf(seen, cancellation) is { } view)
             {
                 await Move(seen, view, new(deadline), cancellation);
@@ -234,9 +234,6 @@ internal sealed partial class HearingWatch(
 
     private static DateTimeOffset? DeadlineOn(string page) =>
         HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantAt(local) : null;
-
-    private async Task<string?> Page(Uri address, CancellationToken cancellation) =>
-        await fetcher.Fetch(new(address, null, null, "text/html"), cancellation) is FetchResult.Content page ? Encoding.UTF8.GetString(page.Body.Span) : null;
 
     /// <summary>The first centre that coordinates the national network; null if there is none.</summary>
     private async Task<OrganisationId?> Coordinator(CancellationToken cancellation) =>

@@ -31,13 +31,13 @@ public sealed record OperationModel(
 /// <summary>The state of the installation, as the operators' page shows it.</summary>
 /// <param name="Status">The same as in the API.</param>
 /// <param name="ServesDashboard">True if this gateway serves Orleans' dashboard.</param>
-/// <param name="MissingHeaders">The headers that the reverse proxy does not pass to this gateway.</param>
+/// <param name="ProxyFaults">What this gateway has lately found wrong with the reverse proxy.</param>
 public sealed record StatusModel(
-    InstallationStatus Status, bool ServesDashboard, ImmutableArray<string> MissingHeaders);
+    InstallationStatus Status, bool ServesDashboard, ImmutableArray<ProxyFault> ProxyFaults);
 
 /// <summary>The operators' page.</summary>
 internal sealed class OperationPages(
-    IGrainFactory grains, PageRenderer renderer, DashboardMode dashboard, MissingProxyHeaders headers) : IDeskSection
+    IGrainFactory grains, PageRenderer renderer, DashboardMode dashboard, ProxyFaults proxyFaults) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
     [
@@ -74,7 +74,7 @@ internal sealed class OperationPages(
         await renderer.Desk<OutagePage>(it.At, await Status(it.By, cancellation));
 
     private async Task<StatusModel> Status(Caller by, CancellationToken cancellation) =>
-        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, headers.Names);
+        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.Recent);
 
     /// <summary>The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
     public static string IdFor(DeskRequest it, string name) => it.LineOrNull("adresse", 64) ?? SiteLinks.Slug(it.Line(name, 200));

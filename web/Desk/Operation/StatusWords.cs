@@ -9,10 +9,29 @@ internal static class StatusWords
 {
     extension(DeskWords words)
     {
-        public string ProxyOmits(string header) => words[
-            $"Proxyen sender ikke med headeren {header}. Private lenker og feeder får derfor feil adresse.",
-            $"Proxyen sender ikkje med headeren {header}. Private lenker og feedar får difor feil adresse.",
-            $"The proxy does not pass the header {header}, so private links and feeds get the wrong address."];
+        public string WarningFor(ProxyFault fault) => fault switch
+        {
+            ProxyFault.Host => words[
+                "Private lenker og feeder får feil vertsnavn. La proxyen sende med headeren Host fra nettleseren.",
+                "Private lenker og feedar får feil vertsnamn. La proxyen sende med headeren Host frå nettlesaren.",
+                "Private links and feeds get the wrong host name. Let the proxy pass the browser’s Host header."],
+            ProxyFault.Scheme => words[
+                "Private lenker og feeder får feil protokoll. X-Forwarded-Proto fra proxyen må stemme med --public-address.",
+                "Private lenker og feedar får feil protokoll. X-Forwarded-Proto frå proxyen må stemme med --public-address.",
+                "Private links and feeds get the wrong scheme. The proxy’s X-Forwarded-Proto must match --public-address."],
+            _ => words[
+                "Private lenker og feeder får feil protokoll. Legg proxyen til i --trusted-proxies. Adressen står i loggen.",
+                "Private lenker og feedar får feil protokoll. Legg proxyen til i --trusted-proxies. Adressa står i loggen.",
+                "Private links and feeds get the wrong scheme. Add the proxy to --trusted-proxies. The log has its address."],
+        };
+
+        public string HearingsAreUnread => words[
+            "Serveren får ikke lest sidene under, så nye høringer og frister kan mangle. Den prøver igjen hver time. "
+                + "Be en koordinator følge med på sidene så lenge.",
+            "Tenaren får ikkje lese sidene under, så nye høyringar og fristar kan mangle. Han prøver igjen kvar time. "
+                + "Be ein koordinator følgje med på sidene så lenge.",
+            "The server cannot read the pages below, so new hearings and deadlines may be missing. It tries again "
+                + "every hour. Ask a coordinator to follow the pages meanwhile."];
 
         public string StateOfServers => words["Servere og database", "Tenarar og database", "Servers and database"];
         public string OnlyTheStatus => words[

@@ -38,7 +38,7 @@ public class ReadingHearings
     [Fact]
     public void reads_the_list_of_the_parliament()
     {
-        var found = HearingReader.List(
+        var found = List(
             Content("""
             { "horinger_liste": [
               { "id": 10006001, "skriftlig": true, "horing_status": "Planlagt", "innspillsfrist": "/Date(1802818800000+0100)/", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/",
@@ -88,7 +88,7 @@ public class ReadingHearings
     [Fact]
     public void knows_a_hearing_by_its_address_without_marks()
     {
-        var hearing = HearingReader.List(Content("""
+        var hearing = List(Content("""
             <rss version="2.0"><channel><title>RSS</title><item><title>Høring – ny forskrift</title><description>&lt;p&gt;Forslag om ettervern.&lt;/p&gt;</description>
             <link>https://www.regjeringen.no/no/id1/?utm_source=regjeringen.no&amp;utm_medium=rss</link></item></channel></rss>
             """, "application/rss+xml"), now).Single();
@@ -99,7 +99,7 @@ public class ReadingHearings
     [Fact]
     public void reads_the_feed_of_the_government()
     {
-        var found = HearingReader.List(
+        var found = List(
             Content("""
             <rss version="2.0"><channel><title>RSS</title><item><title>Høring – rusreform</title><link>https://www.regjeringen.no/no/dokumenter/rus/id1/</link></item></channel></rss>
             """, "application/rss+xml"), now);
@@ -111,9 +111,11 @@ public class ReadingHearings
     [InlineData("{}")]
     [InlineData("""{ "horinger_liste": [ {}, { "id": 1 }, 3 ] }""")]
     [InlineData("<html><body>Nede</body></html>")]
-    public void reads_nothing_out_of_what_is_no_list(string text) => Assert.Empty(HearingReader.List(Content(text, "text/plain"), now));
+    public void reads_nothing_out_of_what_is_no_list(string text) => Assert.Empty(List(Content(text, "text/plain"), now));
 
-    private static FoundHearing Oral(string cases) => HearingReader.List(Content($$"""
+    private static FoundHearing[] List(FetchResult.Content content, DateTimeOffset at) => [.. HearingReader.TryList(content, at) ?? []];
+
+    private static FoundHearing Oral(string cases) => List(Content($$"""
         { "horinger_liste": [{ "id": 1, "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "innspillsfrist": "/Date(1803418800000+0100)/",
           "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{{cases}}] }] }
         """, "application/json"), now).Single();

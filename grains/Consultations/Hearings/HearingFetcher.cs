@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using System.Text;
+using Microsoft.Extensions.Logging;
+using NetworkBackend.Sources.Fetching;
+using NetworkBackend.Sources.Reading;
+
+namespace NetworkBackend.Hearings;
+
+/// <summary>
+/// Fetches the lists and pages of hearings, and remembers which could not be read. Memory is enough for that, because
+/// each pass tries them again, also the first one after a start.
+/// </summary>
+internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider clock, ILogger<HearingFetcher> log) : IScoped
+{
+    private Dictionary<Uri, HearingFailure> _earlier = [];
+    private Dictionary<Uri, HearingFailure> _ofThisPass = [];
+
+    public ImmutableArray<HearingFailure> Failures =>
+        [.. _earlier.Values.Concat(_ofThisPass.Values).OrderBy(it => it.Address, StringComparer.Ordinal)];
+
+    /// <summary>Empty if the list cannot be read.</summary>
+    public async Task<ImmutableArray<FoundHearing>> List(Uri address, CancellationToken cancellation)
+    {
+        var content = await Fetch(address, "application/rss+xml, application/json, application/xml;q=0.9", cancellation);
+        if (content is null)
+        {
+            return [];
+        }
+
+        if (HearingReader.TryList(content, clock.GetUtcNow()) is { } hearings)
+        {
+            return hearings;
+        }
+
+        Report(address, FlawCodes.NotAFeed);
+        return [];
+    }
+
+    /// <summary>Null if the page cannot be read.</summary>
+    public async Task<string?> Page(Uri address, CancellationToken cancellation)
+    {
+        var content = await Fetch(address, "text/html", cancellation);
+        return content is null ? null : Encoding.UTF8.GetString(content.Body.Span);
+    }
+
+    /// <summary>Forgets the pages that this pass no longer needed. Their warning would never end.</summary>
+    public void CompletePass()
+    {
+        _earlier = _ofThisPass;
+        _ofThisPass = [];
+    }
+
+    private async Task<FetchResult.Content?> Fetch(Uri address, string accept, CancellationToken cancellation)
+    {
+        var result = await fetcher.Fetch(new(address, ETag: null, LastModified: null, accept), cancellation);
+        _earlier.Remove(address);
+        _ofThisPass.Remove(address);
+        if (result is FetchResult.Content content)
+        {
+            return content;
+        }
+
+        var failure = result is FetchResult.Failed failed ? failed.Failure : FetchFailure.NotFound;
+        Report(address, failure.Code);
+        return null;
+    }
+
+    private void Report(Uri address, string code)
+    {
+        var withoutPassword = address.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
+        _ofThisPass[address] = new(withoutPassword, code);
+        NotRead(withoutPassword, code);
+    }
+
+    [LoggerMessage(LogLevel.Warning, "Hearings or their deadlines may be missing, because {Address} could not be read "
+        + "({Code}); it is tried again in an hour")]
+    private partial void NotRead(string address, string code);
+}

@@ -1,0 +1,94 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using NetworkBackend.Hearings;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Tests.Desk;
+using NetworkBackend.Tests.Monitoring;
+
+namespace NetworkBackend.Tests.Hearings;
+
+[Trait("Size", "rest")]
+public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassFixture<AnnouncedHearings>, IAsyncLifetime
+{
+    public async Task InitializeAsync()
+    {
+        const string network = "/v1/networks/national";
+        gateway.Announce("01.03.2099");
+        await gateway.Operator.Put(network, new { kind = "national", name = "Nettverket" }, ("If-None-Match", "*"));
+        var members = new[] { new { member = await gateway.Centre("regional"), role = "coordinator" } };
+        (await gateway.Operator.Put($"{network}/members:sync", new { members })).IsStatus(200);
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Theory]
+    [InlineData("/rss", "403 Forbidden", "", "source.access_denied")]
+    [InlineData("/rss", "403 Forbidden\ncf-mitigated: challenge", "", "source.challenged")]
+    [InlineData("/rss", "410 Gone", "", "source.not_found_there")]
+    [InlineData("/rss", "200 OK", "<html><title>Et øyeblikk</title></html>", "feed.not_a_feed")]
+    [InlineData("/eksport/horinger", "429 Too Many Requests", "", "source.rate_limited")]
+    [InlineData("/eksport/horinger", "200 OK", """{ "feil": "Stengt" }""", "feed.not_a_feed")]
+    public async Task a_refused_list_is_named_with_the_reason(string path, string head, string body, string code)
+    {
+        gateway.Government.Answers(path, head, Encoding.UTF8.GetBytes(body));
+
+        await RestartAndExpect($"{gateway.Government.At(path)} ({code})");
+    }
+
+    [Fact]
+    public async Task the_page_of_a_known_hearing_is_named_until_it_is_read_also_after_a_restart()
+    {
+        await RestartAndExpect();
+        await Waiting.Until(async () => (await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items.Any());
+        var checkedYesterday = Statement.Of($"UPDATE hearing_seen SET looked = {TestClock.Now.AddDays(-1)}");
+        await gateway.Services.GetRequiredService<IEventStore>().Write([checkedYesterday], TestClock.Now, default);
+        gateway.Government.Answers("/ettervern", "503 Service Unavailable");
+
+        var warning = $"{gateway.Government.At("/ettervern")} (source.unavailable)";
+        await RestartAndExpect(warning);
+        await RestartAndExpect(warning);
+
+        gateway.Announce("01.03.2099");
+        await RestartAndExpect();
+    }
+
+    [Fact]
+    public async Task a_failure_ends_when_the_page_is_read_or_no_longer_needed()
+    {
+        var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
+        var site = gateway.Government.Answers("/en", "403 Forbidden").Answers("/to", "403 Forbidden");
+        await fetcher.Page(site.At("/en"), default);
+        await fetcher.Page(site.At("/to"), default);
+        fetcher.CompletePass();
+
+        site.Answers("/en", "200 OK", "<p>Høring</p>"u8.ToArray());
+        await fetcher.Page(site.At("/en"), default);
+        Assert.Equal(site.At("/to").AbsoluteUri, Assert.Single(fetcher.Failures).Address);
+
+        fetcher.CompletePass();
+        Assert.Empty(fetcher.Failures);
+    }
+
+    [Theory, InlineData("""{ "horinger_liste": [] }"""), InlineData("<rss><channel></channel></rss>")]
+    public async Task an_empty_list_is_no_failure(string list)
+    {
+        gateway.Government.Answers("/rss", "200 OK", Encoding.UTF8.GetBytes(list));
+
+        await RestartAndExpect();
+    }
+
+    /// <summary>A new activation reads the lists at once.</summary>
+    private async Task RestartAndExpect(params string[] warnings)
+    {
+        var watch = gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch;
+        await watch.AsReference<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
+        await watch.Start(CancellationToken.None);
+
+        using var visitor = await SignedInOperator.At(gateway);
+        await Waiting.Until(async () =>
+        {
+            await visitor.Open("/drift");
+            return visitor.Page.QuerySelectorAll("#horinger + ul li").Select(it => it.TextContent).SequenceEqual(warnings);
+        });
+    }
+}
