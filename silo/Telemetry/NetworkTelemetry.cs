@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Databases;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Logs;
 using OpenTelemetry.Metrics;
@@ -43,7 +44,7 @@ public static class NetworkTelemetry
         builder.Services.AddOpenTelemetry()
             .ConfigureResource(it => Named(it))
             .WithTracing(traces => traces
-                .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql")
+                .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteSpans.Name)
                 .AddProcessor(new ExceptionMessageFilter())
                 .AddProcessor(new PersonIdFilter())
                 .AddProcessor(new PollingFilter())

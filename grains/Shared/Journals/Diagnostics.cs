@@ -65,10 +65,21 @@ internal sealed class Diagnostics : IDisposable
         return new(_appends, span, Stopwatch.GetTimestamp());
     }
 
-    /// <summary>Starts a commit: its own span, with links to the appends that share it.</summary>
-    public Activity? BeginCommit(IEnumerable<ActivityContext> appends) =>
-        _source.HasListeners() ? _source.StartActivity(
-            "commit", ActivityKind.Internal, default(ActivityContext), null, appends.Select(it => new ActivityLink(it))) : null;
+    /// <summary>
+    /// Starts a commit's span, with links to the writes that share it. It belongs to the trace of the first sampled write. Without one it begins a trace,
+    /// because a request can still join it.
+    /// </summary>
+    public Activity? BeginCommit(IEnumerable<ActivityContext> writes)
+    {
+        if (!_source.HasListeners())
+        {
+            return null;
+        }
+
+        ActivityLink[] links = [.. writes.Select(it => new ActivityLink(it))];
+        var firstSampled = links.FirstOrDefault(it => it.Context.TraceFlags.HasFlag(ActivityTraceFlags.Recorded));
+        return _source.StartActivity("commit", ActivityKind.Internal, firstSampled.Context, tags: null, links);
+    }
 
     /// <summary>Reports the version of a feed.</summary>
     public void ReportFeedVersion(string feed, long version) => _feedVersions.Record(version, new KeyValuePair<string, object?>("feed", feed));

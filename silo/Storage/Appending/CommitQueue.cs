@@ -249,7 +249,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     }
 
     private static IEnumerable<ActivityContext> Spans(IEnumerable<WriteItem> items) =>
-        items.OfType<AppendItem>().Select(it => it.Span).OfType<ActivityContext>();
+        items.Select(it => it.Span).OfType<ActivityContext>();
 
     private static void Complete(WriteItem item, BatchCommit.FailedItem failed)
     {

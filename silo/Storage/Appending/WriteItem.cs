@@ -12,6 +12,9 @@ internal abstract class WriteItem
     private readonly TaskCompletionSource<AppendResult> done = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int state = Waiting;
 
+    /// <summary>The span of the caller.</summary>
+    public ActivityContext? Span { get; } = Activity.Current?.Context;
+
     /// <summary>The result. The caller can cancel until the item is in a batch; after that it is written anyway.</summary>
     public async Task<AppendResult> Outcome(CancellationToken cancellation)
     {
@@ -34,9 +37,6 @@ internal abstract class WriteItem
 
 internal sealed class AppendItem(AppendRequest request) : WriteItem
 {
-    /// <summary>The span of the caller.</summary>
-    public ActivityContext? Span { get; } = Activity.Current?.Context;
-
     public AppendRequest Request => request;
 }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Data.Common;
+using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Shared.Journals;
@@ -91,11 +92,14 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public string Translate(string script) => SqliteDialect.Translate(script);
 
-    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) => thread.Do(() =>
+    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) => Write(work, Activity.Current);
+
+    /// <summary>The writer's thread does not inherit the caller's span.</summary>
+    private Task<T> Write<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) => thread.Do(() =>
     {
         try
         {
-            var session = new SqliteSession(Writer);
+            var session = new SqliteSession(Writer, callerSpan);
             try
             {
                 session.Begin();
@@ -136,6 +140,7 @@ internal sealed partial class SqliteDatabase : IDatabase
     public ValueTask<ImmutableArray<T>> Read<T>(Statement query, Func<DatabaseRow, T> view, CancellationToken cancellation) => Read(
         reader =>
         {
+            using var span = SqliteSpans.Start(Activity.Current, [query.Sql]);
             var answer = ImmutableArray.CreateBuilder<T>();
             reader.Query(query, view, answer);
             return new ValueTask<ImmutableArray<T>>(answer.DrainToImmutable());

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage.Appending;
 
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>A transaction on the writing connection. It takes the write lock at the beginning, because raising a lock later can fail.</summary>
-internal sealed class SqliteSession(PreparedConnection writer) : ISession
+internal sealed class SqliteSession(PreparedConnection writer, Activity? callerSpan) : ISession
 {
     private static readonly Statement begin = new("BEGIN IMMEDIATE", []);
     private static readonly Statement commit = new("COMMIT", []);
@@ -13,7 +14,11 @@ internal sealed class SqliteSession(PreparedConnection writer) : ISession
 
     public void Begin() => writer.Execute(begin);
 
-    public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements) => new([.. statements.Select(Write)]);
+    public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
+    {
+        using var span = SqliteSpans.Start(callerSpan, statements.Select(it => it.Sql));
+        return new([.. statements.Select(Write)]);
+    }
 
     public ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view)
     {
@@ -46,6 +51,7 @@ internal sealed class SqliteSession(PreparedConnection writer) : ISession
 
     public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
+        using var span = SqliteSpans.Start(callerSpan, steps.Select(it => it.Statement.Sql));
         for (var i = 0; i < steps.Count; i++)
         {
             if (Write(steps[i].Statement, i) < steps[i].Rows && steps[i].Expectation != Expectation.Nothing)

@@ -10,11 +10,12 @@ public class FollowingARequest
     private const string Caller = "b7ad6b7169203331";
 
     [Theory, OnDatabases]
-    public async Task is_one_trace_from_the_request_over_the_grain_call_to_the_append(DatabaseKind kind)
+    public async Task is_one_trace_from_the_request_over_the_grain_call_to_the_sql(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var collector = await Collector.Start();
-        await using var server = await Server.On(database, "--otlp-endpoint", collector.Address);
+        Dictionary<string, string> onlyCallersTraces = new() { ["OTEL_TRACES_SAMPLER"] = "parentbased_always_off" };
+        await using var server = await Server.On(database, onlyCallersTraces, "--otlp-endpoint", collector.Address);
         server.Operator.DefaultRequestHeaders.TryAddWithoutValidation("traceparent", $"00-{Trace}-{Caller}-01");
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         Assert.Equal(0, await server.Stop());
@@ -28,6 +29,11 @@ public class FollowingARequest
         Assert.Equal(request, above[^1]);
         var commit = Assert.Single(spans, it => it.Name == "commit" && it.Links.Contains(append.Id));
         Assert.Equal(kind == DatabaseKind.Postgres, spans.Any(it => it.Scope == "Npgsql" && it.Parent == commit.Id));
+        Assert.Equal(Trace, commit.Trace);
+        var statements = spans.Where(it => it is { Scope: "Npgsql" or "NetworkBackend.Sqlite", Trace: Trace }).ToList();
+        Assert.Contains(statements, write => write.Parent == commit.Id);
+        Assert.Contains(statements, read => read.Parent != commit.Id);
+        Assert.Contains("INSERT INTO journal", collector.Text, StringComparison.Ordinal);
     }
 
     [Theory]
