@@ -105,6 +105,10 @@ internal static class ProcessStart
         var builder = WebApplication.CreateSlimBuilder(
             new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory, EnvironmentName = Environments.Production });
         builder.WebHost.UseSetting(WebHostDefaults.ServerUrlsKey, null);
+
+        // Microsoft's base image sets ASPNETCORE_HTTP_PORTS, and Kestrel would warn that --port overrides it.
+        builder.WebHost.UseSetting(WebHostDefaults.HttpPortsKey, "");
+        builder.WebHost.UseSetting(WebHostDefaults.HttpsPortsKey, "");
         return builder;
     }
 

@@ -67,7 +67,7 @@ internal sealed partial class StartupBanner(
         Console.WriteLine($"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
             Database          {options.Silo.DatabaseName}
-            Operator's key    {(File.Exists(started.OperatorKeyFile) ? started.OperatorKeyFile : "no longer there (--new-operator-key issues another)")}
+            Operator's key    {OperatorKeyLocation(started.OperatorKeyFile)}
             Demo network      {demo}
 
             Site              {Address()}/  (in English: {Address()}/en)
@@ -91,6 +91,18 @@ internal sealed partial class StartupBanner(
             Console.WriteLine($"Sign in           {Address()}/logg-inn?kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
+    }
+
+    private string OperatorKeyLocation(string file)
+    {
+        if (File.Exists(file))
+        {
+            return file;
+        }
+
+        var isInCluster = options.Advertise is not null;
+        return isInCluster ? "was written to the data folder of the silo that was ready first"
+            : "no longer there (--new-operator-key issues another)";
     }
 
     /// <summary>The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.</summary>

@@ -11,7 +11,8 @@ public class StartingAndStopping
     public async Task says_where_it_answers_on_what_and_where_the_first_key_is(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
-        await using var server = await Server.On(database);
+        Dictionary<string, string> ofBaseImage = new() { ["ASPNETCORE_HTTP_PORTS"] = "8080" };
+        await using var server = await Server.On(database, ofBaseImage);
 
         Assert.Matches("^http://127\\.0\\.0\\.1:[0-9]+$", server.Line("Answers on"));
         Assert.StartsWith(kind == DatabaseKind.Sqlite ? "SQLite, " : "PostgreSQL, test_", server.Line("Database"), StringComparison.Ordinal);
