@@ -11,6 +11,8 @@ x-program: &program
   <<: *hardened
   image: network-backend:0.9.0
   pull_policy: never
+  # The operator's settings. An upgrade replaces compose.yaml, and leaves that file alone.
+  env_file: [{ path: ./secrets/environment, required: false }]
   # Longer than the delay and the drain together.
   stop_grace_period: 30s
   healthcheck:
@@ -55,10 +57,13 @@ x-gateway-environment: &gateway-environment
   # A reverse proxy on this machine reaches a published port from the bridge of the network "outside".
   NETWORK_TRUSTED_PROXIES: 172.30.54.1/32
   NETWORK_DRAIN_DELAY_SECONDS: "10"
+  # Only silos send e-mail, so gateways do not get its password from the operator's settings.
+  NETWORK_SMTP: ""
 
 services:
   database:
     <<: *hardened
+    # Another major version cannot open an existing volume.
     image: postgres:15.20-bookworm
     user: "999:999"
     shm_size: 256m
@@ -125,7 +130,7 @@ services:
 
   prometheus:
     <<: *hardened
-    image: prom/prometheus:v3.5.5
+    image: prom/prometheus:v3.13.5
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus, --storage.tsdb.retention.time=30d]
     volumes:
       - ./observability/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
@@ -136,7 +141,7 @@ services:
 
   grafana:
     <<: *hardened
-    image: grafana/grafana:12.3.11
+    image: grafana/grafana:12.4.15
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/grafana-password
       GF_ANALYTICS_REPORTING_ENABLED: "false"

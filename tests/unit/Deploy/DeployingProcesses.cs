@@ -141,6 +141,17 @@ public partial class DeployingProcesses
     }
 
     [Fact]
+    public void every_server_of_Compose_reads_optional_settings_that_git_ignores()
+    {
+        var services = new DeploymentFile("compose.yaml").Document().GetProperty("services");
+        var settings = services.Every("env_file").Select(it => (it[0].Get("path"), it[0].Get("required"))).ToList();
+
+        Assert.Equal(4, settings.Count);
+        Assert.All(settings, it => Assert.Equal(("./secrets/environment", "false"), it));
+        Assert.Contains("/deploy/secrets/", new DeploymentFile("../.gitignore").Text.Split('\n'));
+    }
+
+    [Fact]
     public void lets_the_reader_of_files_run_out_of_memory_alone()
     {
         var heap = Convert.ToInt64(Process.All().Single(it => it.Name == "Kubernetes, gateway").Environment["DOTNET_GCHeapHardLimit"], 16);
