@@ -29,5 +29,6 @@ public class FindingTheCommandsForSystemd
     {
         Assert.StartsWith("    backup=", SystemdManual.Restore, StringComparison.Ordinal);
         Assert.EndsWith(" systemctl start network-backend", SystemdManual.Restore, StringComparison.Ordinal);
+        Assert.Matches("(?s)systemctl stop .*createdb .*sed -i .*--restore-from", SystemdManual.RestoreOnPostgres);
     }
 }

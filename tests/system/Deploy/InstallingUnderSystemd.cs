@@ -42,7 +42,7 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
 
         await machine.Do("systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump");
         Assert.Contains("network-backend-backup.timer", await machine.Do("systemctl list-timers --no-pager"), StringComparison.Ordinal);
-        await machine.Do(SystemdManual.Restore);
+        await machine.Do(SystemdManual.RestoreOnPostgres);
         await machine.Do(Ready);
         await machine.Do("sh /opt/network-backend/as-service.sh --verify");
 

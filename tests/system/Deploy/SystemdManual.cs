@@ -20,7 +20,12 @@ internal static class SystemdManual
 
     public static string FirstBackup => Commands("install.md", "## First backup");
 
-    public static string Restore => string.Join('\n', LinesAfter("backup.md", "### Restore")
+    public static string Restore => FirstBlock("backup.md", "## Restore");
+
+    public static string RestoreOnPostgres => $"{FirstBlock("postgresql.md", "## Restore")}\n{Restore}";
+
+    /// <summary>The first indented block below a heading of a page in docs/operate.</summary>
+    public static string FirstBlock(string page, string heading) => string.Join('\n', LinesAfter(page, heading)
         .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal)).TakeWhile(it => it.Length > 0));
 
     private static string Commands(string page, string heading) => string.Join('\n', LinesAfter(page, heading)

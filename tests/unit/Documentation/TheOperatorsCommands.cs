@@ -26,7 +26,8 @@ public class TheOperatorsCommands
     [Fact]
     public void drop_removals_only_for_releases_that_cannot_read_them()
     {
-        var general = Lines("docs/operate/upgrade.md").TakeWhile(it => it != "### Rollback to a release before 0.6.0");
+        var general = Lines("docs/operate/upgrade.md").TakeWhile(it => it != "### Rollback to a release before 0.6.0")
+            .Concat(Lines("docs/operate/scripts.md"));
 
         Assert.DoesNotContain(general, it => it.Contains($"/ {LoggedRemoval.Kind} /d", StringComparison.Ordinal));
     }
@@ -34,7 +35,7 @@ public class TheOperatorsCommands
     [Fact]
     public void restore_into_a_folder_that_git_ignores()
     {
-        var command = Lines("docs/operate/backup.md")
+        var command = Lines("docs/operate/scripts.md")
             .Single(it => it.StartsWith("bash deploy/restore.sh --from", StringComparison.Ordinal));
 
         Assert.Contains("--data ./data-", command, StringComparison.Ordinal);

@@ -1,0 +1,76 @@
+using System.Xml.Linq;
+using NetworkBackend.Tests.Running;
+using NetworkBackend.Tests.Start;
+using NetworkBackend.Tests.Storage;
+
+namespace NetworkBackend.Tests.Deploy;
+
+/// <summary>The commands of docs/operate/containers.md, as the image's user and with a read-only root, but without an engine.</summary>
+public class RunningOneContainer
+{
+    [Theory]
+    [InlineData("Settings", "NETWORK_EMPTY=true"), InlineData("Start", "--env-file"), InlineData("Sign in", "journal.key")]
+    [InlineData("Back up", "--try-restore"), InlineData("Restore", "docker start"), InlineData("Upgrade", "docker rm")]
+    public void each_step_is_found_in_the_manual(string heading, string command) =>
+        Assert.Contains(command, Step(heading), StringComparison.Ordinal);
+
+    [ProgramFact("/usr/bin/unshare", "/usr/sbin/ip"), Trait("Size", "long")]
+    public async Task a_backup_is_restored_after_an_upgrade_and_on_another_machine()
+    {
+        Skipping.Unless(Environment.UserName == "root", "only root can mount a file system");
+        var folder = Databases.Folder();
+        await File.WriteAllLinesAsync($"{folder}/image.env", ImageVariables());
+        var script = $$"""
+            cd '{{folder}}'
+            app='{{Path.GetDirectoryName(Server.Program)}}' version=1.2.3
+            . '{{Repository.Root}}/tests/system/Deploy/docker-stand-in.sh'
+            ready() { until curl -fs -o /dev/null http://127.0.0.1:8080/health/ready; do kill -0 $server; sleep 0.2; done; }
+            centre() { curl -s -o /dev/null -w "$1 %{http_code}\n" "http://127.0.0.1:8080/v1/centres/$1" "${@:2}" >>responses; }
+            add() { centre $1 -X PUT -H "Authorization: Bearer $key" -H 'If-None-Match: *' --json '{"kind":"local","name":"'$1'"}'; }
+
+            {{Step("Settings")}}
+            {{Step("Start")}}
+            ready
+            key=$({{Step("Sign in")}} | sed -n 's/^operator.key://p')
+            add before
+            {{Step("Back up")}}
+            add after
+            {{Step("Upgrade")}}
+            {{Step("Start")}}
+            ready
+            centre after
+            {{Step("Restore")}}
+            ready
+            centre before
+            centre after
+
+            # Another machine has only the backups, the secrets and erased.log.
+            docker stop network-backend
+            docker rm network-backend
+            find volume/data -mindepth 1 ! -name journal.key ! -name keys.secret ! -name erased.log -delete
+            {{Step("Start").Replace("run -d", "create", StringComparison.Ordinal)}}
+            {{Step("Restore")}}
+            ready
+            centre before
+            add moved
+            docker stop network-backend
+            """;
+
+        await using var run = Server.Installed("unshare", "--mount-proc", "--net", "--pid", "--kill-child", "bash", "-ec", script);
+
+        Assert.True(await run.Ended(TimeSpan.FromMinutes(5)) == 0, run.Output + run.Errors);
+        Assert.Equal(
+            ["before 201", "after 201", "after 200", "before 200", "after 404", "before 200", "moved 201"],
+            await File.ReadAllLinesAsync($"{folder}/responses"));
+        run.HasNotComplained();
+    }
+
+    private static string Step(string heading) => SystemdManual.FirstBlock("containers.md", $"### {heading}")
+        .Replace("/etc/network-backend", "settings", StringComparison.Ordinal);
+
+    /// <summary>Those of the project, and those of Microsoft's base image.</summary>
+    private static IEnumerable<string> ImageVariables() => XDocument.Load($"{Repository.Root}/api/api.csproj")
+        .Descendants("ContainerEnvironmentVariable")
+        .Select(it => $"{it.Attribute("Include")!.Value}={it.Attribute("Value")!.Value}")
+        .Concat(["ASPNETCORE_HTTP_PORTS=8080", "DOTNET_RUNNING_IN_CONTAINER=true"]);
+}
