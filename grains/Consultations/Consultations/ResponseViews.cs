@@ -10,7 +10,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>The views of a consultation and its response, depending on the caller's permissions.</summary>
 internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : IScoped
 {
-    public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by, bool coordinates)
+    public ConsultationView View(ConsultationId id, Versioned<Consultation> of, Caller by, bool coordinates = false)
     {
         var it = of.State;
         return new(
