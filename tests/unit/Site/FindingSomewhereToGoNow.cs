@@ -6,6 +6,7 @@ using NetworkBackend.OpenDoors;
 using NetworkBackend.Places;
 using NetworkBackend.Web.Centres;
 using NetworkBackend.Web.Front;
+using NetworkBackend.Web.OpenDoors;
 using NetworkBackend.Web.Search;
 using static NetworkBackend.Tests.Agendas.Planned;
 using static NetworkBackend.Tests.Site.DoorPages;
@@ -98,8 +99,17 @@ public class FindingSomewhereToGoNow
 
         var page = await List(street, "Oslo", Now);
 
-        Assert.Equal(["Storgata 1, Oslo", "Storgata 1, OSLO"], page.Paragraphs().Where(it => it.StartsWith("Storgata", StringComparison.Ordinal)));
+        Assert.Equal(["Storgata 1", "Storgata 1"], page.Paragraphs().Where(it => it.StartsWith("Storgata", StringComparison.Ordinal)));
     }
+
+    [Theory]
+    [InlineData("Torget 2, 5014 BERGEN", "Torget 2")]
+    [InlineData("Kulturhuset, Torget 2, 5014 Bergen", "Kulturhuset, Torget 2")]
+    [InlineData("Torget 2, 5221 Nesttun", "Torget 2, 5221 Nesttun")]
+    [InlineData("Torget 2, inngang bak", "Torget 2, inngang bak")]
+    [InlineData("Torget 2", "Torget 2")]
+    public void a_row_leaves_out_only_the_town_that_its_heading_has(string address, string shown) =>
+        Assert.Equal(shown, StreetAddress.Within("Bergen", address));
 
     private static async Task AssertEvening(OfferingView[] offerings, ActivityView[] activities, bool counts, string audience)
     {

@@ -55,7 +55,7 @@ public class AnsweringTheFirstQuestions
         Assert.Null((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
 
         clock.Now = At(18);
-        Assert.Equal([Cafe, NoCall, Street], await Top(gateway, "huset"));
+        Assert.Equal([Cafe, Street], await Top(gateway, "huset"));
         Assert.Equal([Cafe, "Til andre tider: Ring før du kommer. Åpner i morgen kl. 9.", Street], await Top(gateway, "ring"));
         Assert.Equal(["Ring før du kommer", Street, HelpLine], await Top(gateway, "usjekket"));
         Assert.NotNull((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
