@@ -71,30 +71,28 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation)
     {
-        for (var attempts = 5; ; attempts--)
+        if (Backdated(command.By, submission.At) is { } backdated)
         {
-            if (Backdated(command.By, submission.At) is { } backdated)
-            {
-                return backdated;
-            }
+            return backdated;
+        }
 
+        var outcome = await OptimisticWrite.Retry(RenderAndRecord);
+        if (outcome.Succeeded)
+        {
+            await outbox.DispatchSoon(Id, Journal, cancellation);
+        }
+
+        return await Sent(outcome, command.By, cancellation);
+
+        async Task<WriteAttempt<Versioned<Consultation>>> RenderAndRecord()
+        {
             var before = Journal.Durable.State;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
             var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null ? await Made(before, submission, at, cancellation) : null;
-            var outcome = await Record(
+            var recorded = await Record(
                 command, it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
                 sent is null ? AppendExtras.None : AppendExtras.None with { Texts = sent.Stored }, cancellation);
-            if (outcome.Succeeded)
-            {
-                await outbox.DispatchSoon(Id, Journal, cancellation);
-            }
-
-            if (outcome.Succeeded || outcome.Refusal.Code != ConsultationRefusals.ChangedMeanwhile.Code || attempts == 1)
-            {
-                return await Sent(outcome, command.By, cancellation);
-            }
-
-            // A change since the check is durable by now. Render the file again with it.
+            return recorded.OutdatedIf(ConsultationRefusals.ChangedMeanwhile);
         }
     }
 
