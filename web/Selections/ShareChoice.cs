@@ -65,7 +65,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     }
 
     /// <summary>The same for a website's short list, from which a term's activities would push all other news.</summary>
-    public ShareChoice ForWebsites() => With("activities", "false");
+    public ShareChoice ForWebsites() => With("withActivities", "false");
 
     /// <summary>The same near another place.</summary>
     public ShareChoice Near(string place) => With("place", place);

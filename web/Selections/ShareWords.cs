@@ -155,7 +155,7 @@ internal static class ShareWords
             "join" => words["Slik blir folk med", "Slik blir folk med", "How people join"],
             "online" => words["På nett eller med oppmøte", "På nett eller med oppmøte", "Online or in person"],
             "anyTime" => words.IncludeAnyTime,
-            "activities" => words["Aktiviteter", "Aktivitetar", "Activities"],
+            "withActivities" => words["Aktiviteter", "Aktivitetar", "Activities"],
             "placeholder" => "WordPress",
             "topic" => words["Temaer i recovery", "Tema i recovery", "Recovery topics"],
             "tag" => words["Emner", "Emne", "Tags"],

@@ -57,7 +57,7 @@ internal static class SelectionParameters
             typeof(ForWhom)),
         "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
         "online" => new(name, "true for what people can join online or by telephone, false for what they can come to.", typeof(YesOrNo)),
-        "activities" => new(name, "false leaves out the updates that announce activities. The agenda lists those activities.", typeof(YesOrNo)),
+        "withActivities" => new(name, "false leaves out the updates that announce activities. The agenda lists those activities.", typeof(YesOrNo)),
         "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),
         "placeholder" => new(name, "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.", typeof(YesOrNo)),
         "topic" when rules.TakesUnknownTopic => Text(name, Topics),

@@ -28,7 +28,7 @@ public sealed record Selection
     public bool? Online { get; init; }
 
     /// <summary>Only in feeds of news: false leaves out the announcements of activities.</summary>
-    public bool? Activities { get; init; }
+    public bool? WithActivities { get; init; }
 
     /// <summary>Only for the URL of the agenda's feed files: also offerings without times.</summary>
     public bool? AnyTime { get; init; }
@@ -65,7 +65,7 @@ public sealed record Selection
         ["forWhom"] = Joined(ForWhom),
         ["join"] = Joined(Join),
         ["online"] = Flag(Online),
-        ["activities"] = Flag(Activities),
+        ["withActivities"] = Flag(WithActivities),
         ["anyTime"] = Flag(AnyTime),
         ["placeholder"] = Flag(Placeholder),
         ["place"] = Place,

@@ -37,7 +37,7 @@ export interface Selection {
   /** Only in the agenda: true for what people can join from home, false for what has a venue. */
   online?: boolean;
   /** Only in feeds of news: false leaves out the announcements of activities. */
-  activities?: boolean;
+  withActivities?: boolean;
   /** Only for `feeds.url` of the agenda's feed files: also offerings without times. */
   anyTime?: boolean;
   /** Only for `feeds.url` of feed files: one item instead of none. */

@@ -49,7 +49,7 @@ public sealed class SelectionReader
             IsOnline = Flag("online"),
             WithAnyTime = Flag("anyTime") is true,
             WithPlaceholder = Flag("placeholder") is true,
-            WithoutActivities = Flag("activities") is false,
+            WithoutActivities = Flag("withActivities") is false,
             Topics = Topics(),
             Tags = Repeated("tag", LongestTag),
             Kinds = Known("kind", Separated("kind"), rules.Kinds),

@@ -17,7 +17,7 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
         ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];
 
     /// <summary>Feeds of news. Only materials have a kind.</summary>
-    public static SelectionRules News { get; } = new([.. AllParameters, "activities"]) { Kinds = NamesOf<MaterialKind>() };
+    public static SelectionRules News { get; } = new([.. AllParameters, "withActivities"]) { Kinds = NamesOf<MaterialKind>() };
 
     /// <summary>The feeds of the agenda.</summary>
     public static SelectionRules Agenda { get; } = new([.. AllParameters, "join", "online", "anyTime"])

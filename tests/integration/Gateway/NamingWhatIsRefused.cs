@@ -76,7 +76,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     [Theory]
     [InlineData("Consultations", "consultation response section verdict amendment comment finding submission", "")]
     [InlineData("Activities", "activity registration certificate offering proceedings evaluation",
-        "draftUpdate beginResponse putSection removeActivityFromNetwork")] // the first three can copy an activity's minutes
+        "draftUpdate beginResponse putSection")] // these can copy an activity's minutes
     [InlineData("News", "update consent source recommendations", "changeActivity reshapeActivity")] // these change the announcement
     [InlineData("Operations", "webhook audit", "")]
     public void the_codes_of_an_area_are_listed_only_for_related_operations(string area, string prefixes, string related)

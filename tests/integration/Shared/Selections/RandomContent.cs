@@ -22,7 +22,7 @@ internal sealed record WrittenItem(string List, string Id, DateOnly Day)
         var first = Values.Values.Min();
         var steps = selection.Select(part => part.Key switch
         {
-            "lang" or "anyTime" or "placeholder" or "activities" => first,
+            "lang" or "anyTime" or "placeholder" or "withActivities" => first,
             "from" or "to" when IsAnyTime => first,
             "place" => part.Single().Split(',').Min(it => Since("place", it) ?? Since("county", it)),
             "from" => Day >= DateOnly.Parse(part.Single(), CultureInfo.InvariantCulture) ? first : null,
@@ -51,7 +51,7 @@ internal sealed class RandomContent(RunningGateway gateway, SetClock clock, Rand
         ["forWhom"] = ["relatives", "young-people", "staff"],
         ["join"] = ["walk-in", "contact-first", "sign-up"],
         ["online"] = ["true", "false"],
-        ["activities"] = ["false"],
+        ["withActivities"] = ["false"],
         ["anyTime"] = ["true"],
         ["placeholder"] = ["true"],
         ["topic"] = ["hope", "meaning", "identity"],

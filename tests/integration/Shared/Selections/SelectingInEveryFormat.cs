@@ -123,9 +123,9 @@ public sealed partial class SelectingInEveryFormat
         var announcements = newest.Where(it => it.TryGetProperty("activity", out _)).Select(it => $"{it.GetProperty("update")}").ToArray();
 
         Assert.NotEmpty(announcements);
-        await CompareFormats(PublicList.Of(FeedId.All), "activities=false&", [.. all.Except(announcements)]);
+        await CompareFormats(PublicList.Of(FeedId.All), "withActivities=false&", [.. all.Except(announcements)]);
         Same(all.Except(announcements).Take(ShareChoice.Shown), await Read("/del"), "/del");
-        Same(await Read("/v1/feeds/all"), await Read("/v1/feeds/all?activities=true"), "activities=true");
+        Same(await Read("/v1/feeds/all"), await Read("/v1/feeds/all?withActivities=true"), "withActivities=true");
     }
 
     /// <summary>No selection, then each parameter alone, then several at once.</summary>
@@ -169,7 +169,7 @@ public sealed partial class SelectingInEveryFormat
     /// <summary>The lists of single resources have orders of their own.</summary>
     private async Task CompareOtherLists(PublicList list, string[] parameters, string query, string[] expected)
     {
-        if (list.Feed == FeedId.All && !parameters.Any(it => it is "q" or "placeholder" or "activities"))
+        if (list.Feed == FeedId.All && !parameters.Any(it => it is "q" or "placeholder" or "withActivities"))
         {
             Same(expected, (await Read($"/v1/updates?{query}limit=6")).Order(), $"/v1/updates?{query}");
         }
@@ -188,7 +188,7 @@ public sealed partial class SelectingInEveryFormat
             return [$"{since.AddDays(random.Next(2) + (name == "to" ? 1 : 0)):O}"];
         }
 
-        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "activities" ? 1 : random.Next(1, 3);
+        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "withActivities" ? 1 : random.Next(1, 3);
         var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
         return values.Select(it => content.One(it, it.ToUpperInvariant()));
     }
