@@ -64,6 +64,20 @@
         <w:t xml:space="preserve">15. januar 2027</w:t>
       </w:r>
     </w:p>
+    <w:p>
+      <w:pPr>
+        <w:pStyle w:val="Fact" />
+      </w:pPr>
+      <w:r>
+        <w:rPr>
+          <w:b />
+        </w:rPr>
+        <w:t xml:space="preserve">Signert av: </w:t>
+      </w:r>
+      <w:r>
+        <w:t xml:space="preserve">KBT, VÅRRES regionalt brukerstyrt senter, Sagatun Recovery (med unntak for delene 2 og 3) og ROM-Agder (med unntak for del 2)</w:t>
+      </w:r>
+    </w:p>
     <w:sdt>
       <w:sdtPr>
         <w:docPartObj>
