@@ -6,7 +6,8 @@ namespace NetworkBackend.Tests.Updates;
 
 public class MergingAChange
 {
-    private static readonly AttachedFile report = new(new("fil-a"), new("fil-a"), Number: 1, "rapport.pdf", "application/pdf", Length: 9, "hash");
+    private static readonly FileId reportId = new("fil-aaaaaaaaaaaa");
+    private static readonly AttachedFile report = new(reportId, reportId, Number: 1, "rapport.pdf", "application/pdf", Length: 9, "hash");
     private static readonly UpdatePicture house = new(new("pic-a"), "Huset");
     private static readonly UpdatePicture garden = new(new("pic-b"), "Hagen");
 
