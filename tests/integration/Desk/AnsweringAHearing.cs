@@ -223,16 +223,17 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var alsoDisposed = other;
         await lead.Follow("Ny del");
         Assert.DoesNotContain("Ny del", other.Text, StringComparison.Ordinal); // only the lead can save one
-        await other.Open($"{other.Address}/del/2");
+        using var colleague = await Visitor.For(gateway, OrganisationOf(lead));
+        await colleague.Open(lead.Address);
 
         await lead.Press("Lagre", ("tittel-del", "Innledning"), ("tekst-del", "Vi er fem sentre."));
-        await other.Press("Lagre", ("tittel-del", "Til slutt"), ("tekst-del", "Takk for høringen."));
+        await colleague.Press("Lagre", ("tittel-del", "Til slutt"), ("tekst-del", "Takk for høringen."));
 
-        var text = other.Page.QuerySelector("[name=tekst-del]")!.TextContent;
+        var text = colleague.Page.QuerySelector("[name=tekst-del]")!.TextContent;
         Assert.Contains("Takk for høringen.", text, StringComparison.Ordinal);
         Assert.Contains("Vi er fem sentre.", text, StringComparison.Ordinal);
-        await other.Press("Lagre", ("tekst-del", "Vi er fem sentre. Takk for høringen."));
-        Assert.Equal("Til slutt", other.Page.QuerySelector("h1")!.TextContent);
+        await colleague.Press("Lagre", ("tekst-del", "Vi er fem sentre. Takk for høringen."));
+        Assert.Equal("Til slutt", colleague.Page.QuerySelector("h1")!.TextContent);
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using NetworkBackend.Consultations;
 using NetworkBackend.Tests.Gateway.Running;
+using NetworkBackend.Tests.Monitoring;
 
 namespace NetworkBackend.Tests.Desk;
 
@@ -23,14 +24,14 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, LeadFinishes = leadFinishes, IsLate = isLate };
         (string Centre, string Role)[] roles =
         [
-            (lead, "leader"), (lead, "editor"), (lead, "reader"),
+            (lead, "leader"), (lead, "editor"), (lead, "reader"), (lead, "operator"),
             (party, "leader"), (party, "editor"), (party, "reader"), (outsider, "leader"),
         ];
         List<string> refused = [];
         var pressed = 0;
         foreach (var (centre, role) in roles)
         {
-            using var staff = await Visitor.For(gateway, centre, role);
+            using var staff = await (role == "operator" ? SignedInOperator.At(gateway) : Visitor.For(gateway, centre, role));
             foreach (var stage in stages)
             {
                 foreach (var (page, index) in await Offered(staff, $"/desk/{centre}/svar/{await texts.Create(stage)}"))

@@ -117,7 +117,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void keeps_signatures_over_a_stored_change_and_over_the_title_of_a_hearing()
+    public void keeps_signatures_over_a_stored_change_but_not_over_a_new_title_of_a_hearing()
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var hearing = Reopened(SigningOf(Found).Signed(Kbt));
@@ -125,7 +125,7 @@ public class WritingOtherKinds
         ConsultationChanged released = new(stored.Profile with { Title = "Ny" }, Deadline, stored.Rule);
 
         Assert.Single(stored.With(released).Response.Signatures);
-        Assert.Single(hearing.After(renamed).Response.Signatures);
+        Assert.Empty(hearing.After(renamed).Response.Signatures);
     }
 
     [Fact]
