@@ -46,6 +46,9 @@ public sealed record ConsultationFormModel(
 
     /// <summary>True if another title, issuer or reference would set answers aside.</summary>
     public bool IsAnswered { get; init; }
+
+    /// <summary>True if the title, issuer and reference are in a file that waits to be sent.</summary>
+    public bool IsFileFixed { get; init; }
 }
 
 /// <summary>The list of consultations, and the form that adds or edits one.</summary>
@@ -154,7 +157,11 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         }
 
         var text = (await grains.Consultation(hearing.Id).Response(request.By, cancellation)).Value;
-        return model with { IsAnswered = text is not null && text.Verdicts.Any(it => it.HasAnswered) };
+        return model with
+        {
+            IsAnswered = text is not null && text.Verdicts.Any(it => it.HasAnswered),
+            IsFileFixed = text?.FixedFile is not null,
+        };
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>

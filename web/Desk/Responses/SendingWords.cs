@@ -27,6 +27,11 @@ internal static class SendingWords
             "Fristen er ute. For å arbeide vidare må de leggje inn ein seinare frist.",
             "The deadline has passed. To work on, you must enter a later deadline."];
 
+        public string HeadingIsInFile => words[
+            "Tittel, mottaker og saksnummer står i den ferdige fila. Teksten må åpnes igjen før dere kan rette dem.",
+            "Tittel, mottakar og saksnummer står i den ferdige fila. Teksten må opnast att før de kan rette dei.",
+            "The title, recipient and reference are in the finished file. The text must be opened again before you can correct them."];
+
         public string OpenTextAgain => words[
             "Åpne teksten igjen",
             "Opne teksten att",
