@@ -95,6 +95,8 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     public string OtherTags => this[
         "Andre emneord, med komma mellom", "Andre emneord, med komma mellom", "Other tags, separated by commas"];
     public string Publish => this["Publiser", "Publiser", "Publish"];
+    public string GoBackAndRetry => this[
+        "Gå tilbake i nettleseren, og prøv igjen.", "Gå tilbake i nettlesaren, og prøv igjen.", "Go back in your browser, and try again."];
     public string GoBack => this[
         "Gå tilbake i nettleseren. Det du skrev, står der.",
         "Gå tilbake i nettlesaren. Det du skreiv, står der.",

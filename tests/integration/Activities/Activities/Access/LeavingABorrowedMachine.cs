@@ -57,7 +57,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
 
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
 
-        Assert.Matches("(?s)ingen ny lenke på e-post.*Ring .*62 00 00 00", Explanation(solveig));
+        Assert.Matches("ingen ny lenke på e-post. Ring .*62 00 00 00", Explanation(solveig));
         await solveig.Press(Leave);
         Assert.Contains("62 00 00 00", solveig.Text, StringComparison.Ordinal);
     }
