@@ -25,7 +25,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signInAddressPage", "GET", Path, Role.Reader, Show) { NeedsRecentSignIn = true },
-        new("proposeSignInAddress", "POST", Path, Role.Reader, Propose) { NeedsRecentSignIn = true, KeepsNothing = true },
+        new("proposeSignInAddress", "POST", Path, Role.Reader, Propose) { NeedsRecentSignIn = true, KeepsNothing = true, HasPersonalData = true },
 
         // For everybody, because mail programs often open links in a browser of their own.
         new("confirmSignInAddressPage", "GET", $"{Path}/bekreft", Role.None, ShowConfirmation),
