@@ -32,7 +32,7 @@ public class GettingStarted(RunningGateway gateway)
     }
 
     [Theory]
-    [InlineData("Skriv en sak", "saker/ny"), InlineData("Planlegg en aktivitet", "aktiviteter"), InlineData("Svar på en høring", "svar")]
+    [InlineData("Skriv en sak", "saker/"), InlineData("Planlegg en aktivitet", "aktiviteter"), InlineData("Svar på en høring", "svar")]
     public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
     {
         var centre = await gateway.Centre();
@@ -41,7 +41,8 @@ public class GettingStarted(RunningGateway gateway)
 
         await editor.Follow(job);
 
-        Assert.Equal((200, $"/desk/{centre}/{path}"), (editor.Status, editor.Address));
+        Assert.Equal(200, editor.Status);
+        Assert.StartsWith($"/desk/{centre}/{path}", editor.Address, StringComparison.Ordinal);
         Assert.DoesNotContain(job, reader.Text, StringComparison.Ordinal);
     }
 }

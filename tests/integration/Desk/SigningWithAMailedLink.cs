@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using NetworkBackend.Attention;
-using NetworkBackend.Tests.Attention;
+using NetworkBackend.Tests.Attention.SignInByMail;
 
 namespace NetworkBackend.Tests.Desk;
 

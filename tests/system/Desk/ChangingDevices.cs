@@ -60,19 +60,20 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
     private async Task ContinueDraft(Device phone, Device computer)
     {
-        await phone.Open($"{Home}/saker/ny");
+        await phone.Follow("Skriv en sak");
         await phone.Page.RunAndWaitForResponseAsync(
             () => phone.Page.GetByRole(AriaRole.Textbox).First.FillAsync("Nytt kurs i vinter"),
             response => response.Url.Contains("/ulagret", StringComparison.Ordinal));
 
-        await computer.Open($"{Home}/saker/ny");
+        await computer.Open("/desk");
         await computer.Fill("innloggingsadresse", inbox.Address);
         await computer.Press("Send meg en lenke");
         await computer.Open(await inbox.NextLink());
         await computer.Press("Logg inn");
+        await computer.Follow("Nytt kurs i vinter");
 
         Assert.Equal("Nytt kurs i vinter", await computer.Page.GetByRole(AriaRole.Textbox).First.InputValueAsync());
-        Assert.Equal(5, computer.Taps);
+        Assert.Equal(6, computer.Taps);
     }
 
     private async Task<string> CourseWithParticipant()
@@ -109,6 +110,9 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
 
         public Task Press(string button) =>
             Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true })));
+
+        public Task Follow(string link) =>
+            Navigate(SiteInABrowser.Follow(Page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true })));
 
         public Task Fill(string field, string value)
         {

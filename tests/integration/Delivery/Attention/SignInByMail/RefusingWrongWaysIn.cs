@@ -1,6 +1,6 @@
 using NetworkBackend.Tests.Desk;
 
-namespace NetworkBackend.Tests.Attention;
+namespace NetworkBackend.Tests.Attention.SignInByMail;
 
 /// <summary>One test for each wrong way to a desk by e-mail. <see cref="RestartingWithSignInAddresses"/> has those after a restore.</summary>
 [Collection("ageing sessions")]

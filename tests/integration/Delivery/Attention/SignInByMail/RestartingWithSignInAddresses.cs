@@ -5,7 +5,7 @@ using NetworkBackend.Tests.Restores;
 using NetworkBackend.Tests.Silo;
 using NetworkBackend.Tests.Storage;
 
-namespace NetworkBackend.Tests.Attention;
+namespace NetworkBackend.Tests.Attention.SignInByMail;
 
 [Trait("Size", "rest")]
 public class RestartingWithSignInAddresses
@@ -27,7 +27,7 @@ public class RestartingWithSignInAddresses
         using var replacing = Reconnect(server, replaced.Phone);
         await replaced.SetAddress(new(server.Gateway, "ny@example.org"), replacing);
         await server.Do("DELETE", $"/v1/centres/{kept.Centre}/staff/{removed.Person}");
-        await server.Do("DELETE", $"/v1/persons/{erased.Person}");
+        await server.Do("POST", $"/v1/persons/{erased.Person}/erase");
         Assert.Empty(await EveryTable.With(server.Service<IDatabase>(), removed.Inbox.Address, erased.Inbox.Address));
 
         await server.Restore();

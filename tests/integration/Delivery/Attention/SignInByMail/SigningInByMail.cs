@@ -7,7 +7,7 @@ using NetworkBackend.Silo.Storage.Databases;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Silo;
 
-namespace NetworkBackend.Tests.Attention;
+namespace NetworkBackend.Tests.Attention.SignInByMail;
 
 [Collection("ageing sessions"), Trait("Size", "rest")]
 public class SigningInByMail(AgeingSessions gateway)
