@@ -55,6 +55,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await lead.Tap(lead.Editor);
         await lead.Page.Keyboard.InsertTextAsync("Vi ber om fire ukr");
         await lead.Tap(lead.Page.GetByLabel("Spør alle de andre sentrene i Landsnettverket (64)"));
+        await Assertions.Expect(lead.Page.Locator("[name=nettverk][value=landet]")).ToBeCheckedAsync();
         await lead.Examine();
         await lead.Press("Be om svar");
     }

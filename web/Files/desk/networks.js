@@ -1,9 +1,10 @@
 // Shows the networks of a joint item, and ticks the national one while all invited centres belong to it.
-// Once the writer has chosen, the choice is theirs.
+// A network whose centres are all asked is ticked instead. Once the writer has chosen, the choice is theirs.
 
 enhance('[data-invited]', (networks) => {
   const form = networks.closest('form');
   const { invited } = networks.dataset;
+  const wholeNetwork = 'alle-i';
   const centres = networks.dataset.centres?.split(' ') ?? [];
   const members = networks.dataset.members?.split(' ') ?? [];
   const inputs = [...networks.querySelectorAll('input')];
@@ -14,7 +15,12 @@ enhance('[data-invited]', (networks) => {
 
   const suggest = () => {
     const asked = [...(form?.querySelectorAll(`[name="${invited}"]:checked`) ?? [])];
-    if (asked.length > 0 && networks instanceof HTMLDetailsElement) networks.open = true;
+    const whole = inputs.find((it) => form?.querySelector(`[name="${wholeNetwork}"][value="${it.value}"]:checked`));
+    if ((whole || asked.length > 0) && networks instanceof HTMLDetailsElement) networks.open = true;
+    if (whole && !hasChosen) {
+      whole.checked = true;
+      return;
+    }
     if (!national || hasChosen) return;
     const askedCentres = asked.map((box) => box.getAttribute('value') ?? '').filter((id) => centres.includes(id));
     national.checked = askedCentres.length > 0 && askedCentres.every((id) => members.includes(id));
@@ -27,6 +33,10 @@ enhance('[data-invited]', (networks) => {
   });
   form?.addEventListener('input', ({ target }) => {
     if (target instanceof HTMLInputElement && target.name === invited) suggest();
+    if (target instanceof HTMLInputElement && target.name === wholeNetwork) {
+      if (none && !hasChosen) none.checked = true; // the box may have been unticked
+      suggest();
+    }
   });
   if (networks.hasAttribute('data-fresh')) suggest();
 });
