@@ -37,6 +37,7 @@ internal static class JointTextApiRules
 
         Leaving ends the party's verdict and its access, and takes one of its leaders. The lead can take off a party that has
         given no verdict, and written no section, amendment or comment. The other parties get no task about that.
+        `allowedOperations` names this operation only for a party that can leave.
         """);
 
     public static ApiRule HandingOver => new([ConsultationOperations.HandOverResponse], """

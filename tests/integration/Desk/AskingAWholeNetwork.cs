@@ -22,7 +22,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         leadId = await gateway.Centre();
         partyId = await gateway.Centre();
         network = await gateway.Network();
-        await SetMembers(leadId, partyId);
+        await AddMembers(leadId, partyId);
         lead = await Visitor.For(gateway, leadId, "leader");
         party = await Visitor.For(gateway, partyId, "leader");
     }
@@ -38,8 +38,9 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     public async Task one_tick_asks_no_closed_centre_former_member_or_other_organisation()
     {
         var closed = await gateway.Centre();
-        await SetMembers(leadId, partyId, await gateway.Centre());
-        await SetMembers(leadId, partyId, closed, await gateway.Member());
+        var former = await gateway.Centre();
+        await AddMembers(closed, former, await gateway.Member());
+        (await gateway.Operator.Post($"/v1/networks/{network}/members/{former}/leave", null)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, ("If-Match", "*"))).IsStatus(200);
 
         await Ask();
@@ -141,7 +142,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(status == 204, lead.Page.QuerySelector("[name=feil-part]") is not null);
     }
 
-    private async Task SetMembers(params string[] organisations)
+    private async Task AddMembers(params string[] organisations)
     {
         var members = organisations.Select(it => new { member = it, role = it == partyId ? "coordinator" : "member" });
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);

@@ -24,7 +24,7 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
             Assert.Contains("3. mars 2099 kl. 8.30", lead.Text, StringComparison.Ordinal);
         }
 
-        var calendar = await gateway.Public.Http.GetStringAsync(new Uri($"/calendars/consultations.ics?centre={centre}", UriKind.Relative));
+        var calendar = await gateway.Public.Http.GetStringAsync(new Uri("/calendars/consultations.ics?from=2099-03-03&to=2099-03-03", UriKind.Relative));
         Assert.Contains("Frist kl. 8.30: Budsjettet", calendar, StringComparison.Ordinal);
 
         await lead.Open(form);
