@@ -29,6 +29,7 @@ public class WaitingForASignature
         string[] one = [$"response.signature con-aaaaaaaaaaaa {stop:O}"];
         Assert.Equal(one, await Waiting());
 
+        Assert.Equal(Varres, Assert.Single(await there.RemovableParties(Editor(Kbt), none)));
         await there.Says(Varres);
         Assert.Empty(await Waiting());
 
@@ -37,5 +38,8 @@ public class WaitingForASignature
         Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
         await there.BeginSigning(Kbt);
         Assert.Equal(one, await Waiting());
+
+        InASilo.Done(await there.Abandon(InASilo.Does(Kbt), "For sent", none));
+        Assert.Equal("response.given_up con-aaaaaaaaaaaa ", Assert.Single(await Waiting()));
     }
 }
