@@ -37,6 +37,9 @@ internal static class Logs
     /// </summary>
     private static readonly string[] untilStopping = ["Orleans", "Polly"];
 
+    /// <summary>How long silos may need when a whole cluster starts at once.</summary>
+    private static readonly TimeSpan usualStartOfSilos = TimeSpan.FromMinutes(1);
+
     public static void AddLogs(this WebApplicationBuilder builder, StartOptions options)
     {
         var logging = builder.Logging.ClearProviders().SetMinimumLevel(options.LogLevel);
@@ -57,6 +60,12 @@ internal static class Logs
             logging.AddFilter(category, level => level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical));
         }
 
+        if (!options.HasSilo && options.LogLevel is LogLevel.Information or LogLevel.Warning)
+        {
+            builder.Services.AddOptions<LoggerFilterOptions>()
+                .Configure<TimeProvider>((filters, clock) => HideFirstConnectionAttempts(filters, phase, options.LogLevel, clock));
+        }
+
         logging.AddSimpleConsole(console =>
         {
             console.SingleLine = true;
@@ -72,6 +81,17 @@ internal static class Logs
                 services.GetServices<ILoggerProvider>(), services.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>(),
                 services.GetRequiredService<IOptions<LoggerFactoryOptions>>()),
             services.GetRequiredService<TimeProvider>()));
+    }
+
+    /// <summary>A gateway is up before its silos, and Orleans logs a stack trace for each attempt to reach them.</summary>
+    private static void HideFirstConnectionAttempts(LoggerFilterOptions filters, ServingPhase phase, LogLevel lowest, TimeProvider clock)
+    {
+        var began = clock.GetTimestamp();
+        filters.AddFilter("Orleans.Runtime.Messaging.ConnectionManager", level =>
+        {
+            var expectsSilos = phase.IsServing || clock.GetElapsedTime(began) > usualStartOfSilos;
+            return expectsSilos && !phase.IsStopping && level >= lowest;
+        });
     }
 }
 
