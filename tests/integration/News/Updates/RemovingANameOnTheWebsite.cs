@@ -41,7 +41,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         Assert.Contains(Anonymous, await Read(Gateway.Public, path), StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Trait("Size", "rest")]
     [InlineData("source"), InlineData("mirror")]
     public async Task after_an_erasure_corrections_arrive_but_the_name_does_not_return(string way)
     {
@@ -57,7 +57,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         Assert.Contains("gjesten", await Read(Gateway.Public, path), StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Trait("Size", "rest")]
     [InlineData(false), InlineData(true)]
     public async Task a_name_that_only_a_held_draft_had_is_found_and_erased(bool isPublished)
     {
