@@ -40,7 +40,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
                     var button = ButtonsOf(staff)[index];
                     await Press(staff, button, party, outsider);
                     pressed++;
-                    if (staff.Status != 200)
+                    if (!await IsAccepted(staff, isPerson: role != "operator"))
                     {
                         var message = staff.Page.QuerySelector("[role=alert]")?.TextContent;
                         refused.Add($"{stage}, {role} of {(centre == lead ? "the lead" : "another")}, {page} «{button.TextContent}»: {message}");
@@ -71,7 +71,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     private static IHtmlButtonElement[] ButtonsOf(Visitor staff) =>
     [
         .. staff.Page.QuerySelectorAll<IHtmlButtonElement>(
-            "main form[method=post][action*='/svar/con-'] button:not([hidden]):not([type=button])"),
+            "main form[method=post][action*='/svar/con-'] button:not([hidden]):not([aria-hidden]):not([type=button])"),
     ];
 
     private static async Task Press(Visitor staff, IHtmlButtonElement button, string party, string outsider)
@@ -79,13 +79,6 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         var fields = button.Form!.QuerySelectorAll("[name]:not([type=hidden])").DistinctBy(it => it.GetAttribute("name"));
         var typed = fields.Select(it => (Name: it.GetAttribute("name")!, Value: (object?)ValueFor(it)));
         await staff.Press(button, [.. typed.Where(it => it.Value is not null)]);
-
-        // The question about personal data is no refusal.
-        const string GoOn = "Dette kan stå, gå videre";
-        if (staff.Text.Contains(GoOn, StringComparison.Ordinal))
-        {
-            await staff.Press(GoOn);
-        }
 
         string? ValueFor(IElement field) => field.GetAttribute("name") switch
         {
@@ -98,6 +91,23 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
             "frist" => Shifted(field, days: 1),
             _ => null,
         };
+    }
+
+    /// <summary>The question about personal data is no refusal. Only a person can answer it.</summary>
+    private static async Task<bool> IsAccepted(Visitor staff, bool isPerson)
+    {
+        const string GoOn = "Dette kan stå, gå videre";
+        if (staff.Text.Contains(GoOn, StringComparison.Ordinal))
+        {
+            if (!isPerson)
+            {
+                return true;
+            }
+
+            await staff.Press(GoOn);
+        }
+
+        return staff.Status == 200;
     }
 
     private static string Shifted(IElement date, int days) =>
