@@ -33,9 +33,9 @@ internal sealed class OfficeTable(OfficeInlines words)
         ];
     }
 
-    /// <summary>In tables of verdicts, names and positions are wider than the date.</summary>
+    /// <summary>In tables of verdicts, names and positions are wider than the date, which just fits on one line.</summary>
     private static ImmutableArray<int> Widths(bool named, int columns, int all) =>
-        named && columns == 3 ? [all * 44 / 100, all * 34 / 100, all * 22 / 100] : [.. Enumerable.Repeat(all / columns, columns)];
+        named && columns == 3 ? [all * 40 / 100, all * 32 / 100, all * 28 / 100] : [.. Enumerable.Repeat(all / columns, columns)];
 
     private static ImmutableArray<ImmutableArray<Inline>> Fitted(ImmutableArray<ImmutableArray<Inline>> row) => row.Length <= MostColumns
         ? row
