@@ -38,6 +38,10 @@ internal static class PartyWords
             "Et annet senter har allerede begynt på et svar, så ingen er spurt om utkastet deres.",
             "Eit anna senter har alt byrja på eit svar, så ingen er spurde om utkastet dykkar.",
             "Another centre has already begun a response, so nobody was asked about your draft."];
+        public string WholeNetworkMeans => words[
+            "Da spør dere også sentrene som ikke er krysset av nedenfor.",
+            "Då spør de òg sentera som ikkje er kryssa av nedanfor.",
+            "That also asks the centres that are not ticked below."];
         public string AskWholeNetwork(string network, int others) => words[
             $"Spør alle de andre sentrene i {network} ({others})",
             $"Spør alle dei andre sentera i {network} ({others})",
