@@ -71,10 +71,11 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         string[] differences = [.. schemas.SelectMany(it => Differences(api, shapes[it.Key.Name], it.Value, it.Key.Name))];
         Assert.True(differences.Length == 0, string.Join("; ", differences));
 
-        // The agenda's feeds take every part of a selection.
-        var parameters = api.Operations.Single(it => it.Name == "getAgendaFeed").Operation.GetProperty("parameters").EnumerateArray();
+        // Between them, the feeds of the agenda and of news take every part of a selection.
+        var parameters = api.Operations.Where(it => it.Name is "getAgendaFeed" or "getFeed")
+            .SelectMany(it => it.Operation.GetProperty("parameters").EnumerateArray());
         var inQuery = parameters.Where(it => it.GetProperty("in").ValueEquals("query")).Select(it => it.GetProperty("name").GetString());
-        Assert.Equal(inQuery.Order(), shapes[nameof(Selection)].Fields.Keys.Append("cursor").Order());
+        Assert.Equal(inQuery.Distinct().Order(), shapes[nameof(Selection)].Fields.Keys.Append("cursor").Order());
     }
 
     private static List<string> Differences(Description api, TypeShape shape, string schema, string name)
