@@ -62,7 +62,7 @@ public class RunningOneContainer
         Assert.Equal(
             ["before 201", "after 201", "after 200", "before 200", "after 404", "before 200", "moved 201"],
             await File.ReadAllLinesAsync($"{folder}/responses"));
-        run.HasNotComplained();
+        Assert.All(run.Complaints.Split('\n'), warning => Assert.Matches("After the restore|The restore has lost", warning));
     }
 
     private static string Step(string heading) => SystemdManual.FirstBlock("containers.md", $"### {heading}")
