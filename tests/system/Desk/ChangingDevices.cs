@@ -27,15 +27,16 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         var course = await CourseWithParticipant();
         server.Clock.Now += TimeSpan.FromDays(2);
         await computer.Open($"{Home}/aktiviteter/{course}");
+        await computer.Page.GetByText("Endre eller avlys").ClickAsync();
         await computer.Press("Avlys");
         await computer.Fill("grunn", "Snø");
         await computer.Press("Avlys aktiviteten");
 
         phone.Taps = 0;
-        await phone.Open(inbox.LinksIn(await inbox.Next()).Single(it => it.EndsWith("/folk", StringComparison.Ordinal)));
+        await phone.Open(await LinkTo("/folk"));
         Assert.DoesNotContain("Per Prøvesen", await phone.Text(), StringComparison.Ordinal);
         await phone.Press("Send meg en lenke");
-        await phone.Open(await inbox.NextLink());
+        await phone.Open(await LinkTo("/logg-inn"));
         await phone.Press("Logg inn");
 
         Assert.Matches("(?s)Per Prøvesen.*40 40 40 40", await phone.Text());
@@ -68,12 +69,19 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await computer.Open("/desk");
         await computer.Fill("innloggingsadresse", inbox.Address);
         await computer.Press("Send meg en lenke");
-        await computer.Open(await inbox.NextLink());
+        await computer.Open(await LinkTo("/logg-inn"));
         await computer.Press("Logg inn");
         await computer.Follow("Nytt kurs i vinter");
 
         Assert.Equal("Nytt kurs i vinter", await computer.Page.GetByRole(AriaRole.Textbox).First.InputValueAsync());
         Assert.Equal(6, computer.Taps);
+    }
+
+    /// <summary>Skips e-mails about other tasks.</summary>
+    private async Task<string> LinkTo(string page)
+    {
+        var links = inbox.LinksIn(await inbox.Next());
+        return links.FirstOrDefault(it => it.Contains(page, StringComparison.Ordinal)) ?? await LinkTo(page);
     }
 
     private async Task<string> CourseWithParticipant()
