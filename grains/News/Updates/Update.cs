@@ -284,6 +284,7 @@ internal sealed partial record Update
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
             _ when Readable.IsEmpty => Decision.AlreadySo,
             _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
+            UpdateState.Published when hasNewLink && MayFollowLinkAlone(from) => new UpdateRevised(Revision + 1, Said, now, AtSource: true, from),
             _ when from.Said == Imported.Said || !Said.Texts.SequenceEqual([Imported.Said]) || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
             UpdateState.Published => new UpdateRevised(Revision + 1, Said with { Texts = said.Texts }, now, AtSource: true, newOrigin),
             _ => new UpdateEdited(Said with { Texts = said.Texts }, AtSource: true, newOrigin),
@@ -422,6 +423,17 @@ internal sealed partial record Update
     };
 
     public Update With(ImmutableArray<UpdateEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+
+    /// <summary>
+    /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the first URL is replaced in this way,
+    /// because some feeds have new URLs at every poll.
+    /// </summary>
+    private bool MayFollowLinkAlone(ImportedFrom from)
+    {
+        var isSameAtSource = from.Source == Imported?.Source && from.Said == Imported.Said;
+        var isUnedited = Said.Texts.SequenceEqual([from.Said]);
+        return isSameAtSource && isUnedited && Revision > 1 && FormerOrigins.IsEmpty;
+    }
 
     /// <summary>Remembers a replaced URL, so that it is erased with the earlier texts.</summary>
     private Update WithOrigin(ImportedFrom? origin) =>

@@ -76,6 +76,20 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         await AssertErased(staff);
     }
 
+    [Fact, Trait("Size", "rest")]
+    public async Task a_link_that_is_corrected_after_the_title_loses_the_name()
+    {
+        await Post("title and link", name);
+        await Poll(Named("1", $"veien-{name}", $"Veien tilbake for {Anonymous}", Story));
+        await Post("title and link", Anonymous);
+
+        var path = $"/v1/updates/{Assert.Single(await Listed())}";
+        Assert.DoesNotContain(name, await Read(Gateway.Public, path, $"/feeds/centres/{Centre}.atom"), StringComparison.Ordinal);
+        using var staff = await FindEarlierVersion();
+        await staff.Press("Slett alle for godt");
+        await AssertErased(staff);
+    }
+
     [Fact]
     public async Task a_co_publisher_does_not_find_the_owners_earlier_texts()
     {

@@ -99,6 +99,17 @@ public class ImportingAnUpdate
     }
 
     [Fact]
+    public void a_new_link_alone_revises_only_a_corrected_post_and_only_once()
+    {
+        var corrected = imported.After(Import(imported, second));
+        var relinked = corrected.After(corrected.Import(News(), From(second) with { LinkHash = "new-link" }, second, Noon));
+
+        Assert.Equal("new-link", relinked.Imported!.LinkHash);
+        Assert.Empty(relinked.Import(News(), From(second) with { LinkHash = "third-link" }, second, Noon).Events);
+        Assert.Empty(imported.Import(News(), From(first) with { LinkHash = "new-link" }, first, Noon).Events);
+    }
+
+    [Fact]
     public void merged_it_only_points_to_the_other_and_is_changed_no_more()
     {
         var merged = imported.After(imported.Merge(Editor(Kbt), new("upd-own"), true, Noon));
