@@ -9,6 +9,11 @@ internal sealed class SourceMessages : IDeskMessages
     public ImmutableArray<DeskMessage> Done =>
     [
         new(
+            "kilde-flyttet",
+            "Adressen er lagret, men ikke prøvd ennå. Trykk på «Les nå» for å se om den virker.",
+            "Adressa er lagra, men ikkje prøvd enno. Trykk på «Les no» for å sjå om ho verkar.",
+            "The address is saved, but has not been tried yet. Press ‘Read now’ to see whether it works."),
+        new(
             "kilde-fjernet",
             "Kilden er fjernet. Sakene nedenfor blir stående til dere trekker dem tilbake. Saker dere har slettet, kan komme tilbake med en ny kilde.",
             "Kjelda er fjerna. Sakene nedanfor blir ståande til de trekkjer dei tilbake. Saker de har sletta, kan kome tilbake med ei ny kjelde.",

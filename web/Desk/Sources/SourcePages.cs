@@ -68,6 +68,11 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             return DeskResponse.To($"{it.At.Home}/saker?kilde={id}", "kilde-fjernet");
         }
 
+        if (refusal is null && it.Button == "flytt")
+        {
+            return DeskResponse.To($"{it.At.Home}/kilder", "kilde-flyttet");
+        }
+
         return await Answer(it, refusal, cancellation);
     }
 

@@ -33,6 +33,12 @@ internal static class SourceWords
             "Har nettsiden flyttet? Skriv den nye adressen her. Da husker kilden hvilke saker dere har trukket tilbake eller slettet.",
             "Har nettsida flytta? Skriv den nye adressa her. Då hugsar kjelda kva saker de har trekt tilbake eller sletta.",
             "Has the website moved? Enter its new address here. The source then remembers which updates you have withdrawn or erased."];
+        public string LastReadingFailed => words[
+            "Kilden kunne ikke leses sist vi prøvde", "Kjelda kunne ikkje lesast sist vi prøvde", "The last attempt to read it failed"];
+        public string AddressIsAPage => words[
+            "Adressen går til en vanlig nettside. Bruk adressen til nyhetsstrømmen (RSS), som ofte slutter på /feed.",
+            "Adressa går til ei vanleg nettside. Bruk adressa til nyheitsstraumen (RSS), som ofte sluttar på /feed.",
+            "The address leads to an ordinary web page. Use the address of its news feed (RSS), which often ends in /feed."];
         public string RemoveSource => words["Fjern kilden", "Fjern kjelda", "Remove the source"];
         public string RemovingSourceMeans => words[
             "Sakene fra kilden blir stående. Saker dere har slettet, kan komme tilbake med en ny kilde. Har nettsiden flyttet, endrer dere heller adressen.",

@@ -70,6 +70,21 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
+    public async Task a_move_to_the_home_page_is_not_shown_as_working()
+    {
+        await Polled(await Registered(Feed(Post("old", "old", "Musikk", Story))));
+        Elsewhere.Answers("/home", "200 OK\nContent-Type: text/html", "<!doctype html><html><body>Hei</body></html>"u8.ToArray());
+        using var staff = await OpenSources();
+
+        await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/home").AbsoluteUri));
+        Assert.Contains("ikke prøvd ennå", staff.Text, StringComparison.Ordinal);
+        await staff.Press("Les nå");
+
+        Assert.DoesNotContain("Virker", staff.Text, StringComparison.Ordinal);
+        Assert.Contains("Bruk adressen til nyhetsstrømmen", staff.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task removing_a_source_leads_to_all_its_posts_and_says_that_they_stay()
     {
         var adverts = Enumerable.Range(0, 21).Select(it => Named($"{it}", $"{it}", $"Casino {it}", $"Bonus {it}"));
