@@ -114,6 +114,23 @@ public class ErasingANameInAJointText(RunningGateway shared)
         Assert.DoesNotContain("skrev i", desk.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task a_headline_and_a_section_title_stay_out_of_the_browsers_history()
+    {
+        await Begin("Austbakk");
+        var opEd = new { owner = leadId, kind = "op-ed", title = $"Hør på Siri {name}", issuer = "Avisa", deadline = TestClock.Now.AddDays(20) };
+        var opEdId = (await lead.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
+        using var desk = await Visitor.For(gateway, leadId);
+
+        foreach (var path in new[] { $"/desk/{leadId}/svar/{opEdId}", $"{DeskPage}/del/1" })
+        {
+            await desk.Open(path);
+
+            Assert.Contains($"Siri {name}", desk.Text, StringComparison.Ordinal);
+            Assert.DoesNotContain(name, desk.Page.Title, StringComparison.Ordinal);
+        }
+    }
+
     /// <summary>The description has the surname alone, to tell it from the texts that must leave the database.</summary>
     private async Task Begin(string surname, bool hidesVerdicts = false)
     {
