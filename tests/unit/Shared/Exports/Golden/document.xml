@@ -789,15 +789,15 @@
     <w:tbl>
       <w:tblPr>
         <w:tblStyle w:val="ResponseTable" />
-        <w:tblW w:w="9070" w:type="dxa" />
+        <w:tblW w:w="9071" w:type="dxa" />
         <w:tblLayout w:type="fixed" />
         <w:tblLook w:val="0020" w:firstRow="true" w:lastRow="false" w:firstColumn="true" w:lastColumn="false" w:noHBand="true" w:noVBand="true" />
         <w:tblCaption w:val="Hvem som står bak" />
       </w:tblPr>
       <w:tblGrid>
-        <w:gridCol w:w="3991" />
-        <w:gridCol w:w="3084" />
-        <w:gridCol w:w="1995" />
+        <w:gridCol w:w="3628" />
+        <w:gridCol w:w="2903" />
+        <w:gridCol w:w="2540" />
       </w:tblGrid>
       <w:tr>
         <w:trPr>
@@ -806,7 +806,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -819,7 +819,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -832,7 +832,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -850,7 +850,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -863,7 +863,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -876,7 +876,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -894,7 +894,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -907,7 +907,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -920,7 +920,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -938,7 +938,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -951,7 +951,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -964,7 +964,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -982,7 +982,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -995,7 +995,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1008,7 +1008,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1245,15 +1245,15 @@
     <w:tbl>
       <w:tblPr>
         <w:tblStyle w:val="ResponseTable" />
-        <w:tblW w:w="9070" w:type="dxa" />
+        <w:tblW w:w="9071" w:type="dxa" />
         <w:tblLayout w:type="fixed" />
         <w:tblLook w:val="0020" w:firstRow="true" w:lastRow="false" w:firstColumn="true" w:lastColumn="false" w:noHBand="true" w:noVBand="true" />
         <w:tblCaption w:val="Uten standpunkt" />
       </w:tblPr>
       <w:tblGrid>
-        <w:gridCol w:w="3991" />
-        <w:gridCol w:w="3084" />
-        <w:gridCol w:w="1995" />
+        <w:gridCol w:w="3628" />
+        <w:gridCol w:w="2903" />
+        <w:gridCol w:w="2540" />
       </w:tblGrid>
       <w:tr>
         <w:trPr>
@@ -1262,7 +1262,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1275,7 +1275,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1288,7 +1288,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1306,7 +1306,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1319,7 +1319,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1332,7 +1332,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1350,7 +1350,7 @@
         </w:trPr>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3991" w:type="dxa" />
+            <w:tcW w:w="3628" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1363,7 +1363,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="3084" w:type="dxa" />
+            <w:tcW w:w="2903" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
@@ -1376,7 +1376,7 @@
         </w:tc>
         <w:tc>
           <w:tcPr>
-            <w:tcW w:w="1995" w:type="dxa" />
+            <w:tcW w:w="2540" w:type="dxa" />
           </w:tcPr>
           <w:p>
             <w:pPr>
