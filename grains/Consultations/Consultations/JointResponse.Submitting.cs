@@ -22,6 +22,10 @@ internal sealed partial record JointResponse
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Submission? FixedFile { get; init; }
 
+    /// <summary>True while the parties' notice waits, because the submitted file has yet to be sent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSentNoticePending { get; init; }
+
     /// <summary>The file that was sent, or is about to be.</summary>
     [JsonIgnore]
     public Submission? FinalFile => Submission ?? FixedFile;
@@ -202,6 +206,16 @@ internal sealed partial record JointResponse
         var isReviewer = by.Organisation == author || (leadMayStepIn && by.MayEditFor(Lead));
         return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
     }
+
+    private JointResponse With(SubmissionChanged changed)
+    {
+        var after = this with { Submission = Submission! with { Facts = changed.Facts } };
+        return IsSentNoticePending ? after.TellingOnceSent() : after;
+    }
+
+    private JointResponse TellingOnceSent() => Submission!.Facts.IsUnsent
+        ? this with { IsSentNoticePending = true }
+        : TellingOfEnd(PartyChangeKind.Sent, Lead) with { IsSentNoticePending = false };
 
     private Refusal? Check(NewSubmission request)
     {

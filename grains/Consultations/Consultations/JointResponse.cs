@@ -259,7 +259,7 @@ internal sealed partial record JointResponse
 
         // The reminders that fell due meanwhile are not made up for.
         ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
-        ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOfEnd(PartyChangeKind.Sent, Lead),
+        ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOnceSent(),
         ResponseSubmitted it => this with
         {
             State = ResponseState.Submitted,
@@ -267,7 +267,7 @@ internal sealed partial record JointResponse
             FixedFile = null,
             Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
         },
-        SubmissionChanged it => this with { Submission = Submission! with { Facts = it.Facts } },
+        SubmissionChanged it => With(it),
         OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
         ResponseRedacted it => With(it),
         PartyAdded it => With(it),

@@ -35,6 +35,21 @@ public class TellingThePartiesOfTheEnd
         Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseAbandoned("hash"))));
     }
 
+    [Theory, InlineData(true, 1), InlineData(false, 0)]
+    public void an_unsent_submission_tells_nobody_before_the_confirmation(bool tellsParties, int notices)
+    {
+        var file = asked.Made();
+        var unsent = file.Facts with { IsUnsent = true };
+        var waiting = asked.With(new ResponseSubmitted(file with { Facts = unsent }) { TellsParties = tellsParties })
+            .With(new SubmissionChanged(unsent with { Reference = "hash" }));
+        Assert.Empty(TasksOf(Varres, waiting));
+
+        var sent = waiting.With(new SubmissionChanged(file.Facts))
+            .With(new SubmissionChanged(file.Facts with { Receipt = "hash" }));
+
+        Assert.Equal(notices, sent.Response.UnseenBy(Varres).Count(it => it.Kind == PartyChangeKind.Sent));
+    }
+
     [Fact]
     public void a_missed_quorum_tells_the_lead_too() =>
         Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.Due(dayAfter))).Single().Type);
