@@ -42,6 +42,21 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
+    public async Task the_lead_is_warned_if_the_hearing_moves_after_the_file_was_made()
+    {
+        const string Warning = "fila kan ha den gamle tiden";
+        var text = await Staged.On(gateway, TextStage.FileFixed, JointTextKind.OralHearing);
+        using var lead = await text.Open(text.Lead);
+        Assert.DoesNotContain(Warning, lead.Text, StringComparison.Ordinal);
+        var deadline = (await gateway.Operator.Get(text.Api)).Json.GetProperty("deadline").GetDateTimeOffset();
+
+        (await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, ("If-Match", "*"))).IsStatus(200);
+
+        await lead.Open($"/desk/{text.Lead}/svar/{text.Id}");
+        Assert.Contains(Warning, lead.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task a_colleague_cannot_confirm_a_file_that_was_replaced()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);

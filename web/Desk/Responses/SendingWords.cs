@@ -32,6 +32,11 @@ internal static class SendingWords
             "Tittel, mottakar og saksnummer står i den ferdige fila. Teksten må opnast att før de kan rette dei.",
             "The title, recipient and reference are in the finished file. The text must be opened again before you can correct them."];
 
+        public string FileMayHaveOldTime => words[
+            "Høringen er flyttet, så fila kan ha den gamle tiden. Er den ikke sendt, kan dere åpne teksten igjen og lage en ny.",
+            "Høyringa er flytt, så fila kan ha den gamle tida. Er ho ikkje send, kan de opne teksten att og lage ei ny.",
+            "The hearing has moved, so the file may have the old time. If it is not sent, you can open the text again and make a new one."];
+
         public string OpenTextAgain => words[
             "Åpne teksten igjen",
             "Opne teksten att",
