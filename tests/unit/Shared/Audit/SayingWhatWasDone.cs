@@ -110,6 +110,7 @@ public class SayingWhatWasDone
         var it when it == typeof(FindingId) => new FindingId("fnd-bbbbbbbbbbbb"),
         var it when it == typeof(FileHash) => new FileHash(new string('b', 64)),
         var it when it == typeof(KeyId) => new KeyId("key-bbbbbbbbbbbb"),
+        var it when it == typeof(SignInAddressId) => new SignInAddressId("adr-bbbbbbbbbbbb"),
         var it when it == typeof(NetworkId) => new NetworkId("knutepunkt"),
         { IsEnum: true } it => Enum.GetValues(it).GetValue(1)!,
         { IsGenericType: true } it when it.IsAssignableTo(typeof(IEnumerable)) => List(it.GetGenericArguments()[0]),
