@@ -14,18 +14,23 @@ using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Tests.Desk;
 using NetworkBackend.Tests.Gateway.Described;
 using NetworkBackend.Tests.Silo;
+using NetworkBackend.Tests.Storage;
 using NetworkBackend.Web.Desk;
 using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Tests.Gateway.Running;
 
-/// <summary>The whole application on a port of its own, with an empty SQLite database. Tests share it and make what they need under ids of their own.</summary>
+/// <summary>
+/// The whole application on a port of its own, with an empty database: SQLite, unless <c>NETWORK_TEST_DATABASE</c> names PostgreSQL.
+/// Tests share it and make what they need under ids of their own.
+/// </summary>
 public partial class RunningGateway : IAsyncLifetime
 {
     private static readonly SemaphoreSlim describing = new(1);
     private static JsonElement? described;
     private readonly string folder = Directory.CreateTempSubdirectory("gateway-").FullName;
     private WebApplication? app;
+    private FreshDatabase? postgres;
     private int made;
 
     internal Client Public { get; private set; } = null!;
@@ -83,7 +88,8 @@ public partial class RunningGateway : IAsyncLifetime
         var builder = WebApplication.CreateSlimBuilder();
         Uri address = new($"http://127.0.0.1:{Ports.Take()}");
         builder.WebHost.UseUrls(address.AbsoluteUri);
-        builder.AddTestSilo(Settings(new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile }));
+        SiloSettings usual = new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile };
+        builder.AddTestSilo(await OnChosenDatabase(Settings(usual)));
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
         builder.Services.AddSingleton<IMailSender>(Post);
 
@@ -106,7 +112,24 @@ public partial class RunningGateway : IAsyncLifetime
             await app.StopAndDispose();
         }
 
+        if (postgres is not null)
+        {
+            await postgres.DisposeAsync();
+        }
+
         Directory.Delete(folder, recursive: true);
+    }
+
+    private async Task<SiloSettings> OnChosenDatabase(SiloSettings settings)
+    {
+        var bringsItsOwn = settings.Database is not null || settings.DataFolder != folder;
+        if (bringsItsOwn || Databases.Kinds.Contains(DatabaseKind.Sqlite))
+        {
+            return settings;
+        }
+
+        postgres = await Databases.Fresh(DatabaseKind.Postgres);
+        return settings with { Database = postgres.Options.Database, JournalKey = postgres.Options.JournalKey };
     }
 
     /// <summary>The API's description. All gateways have the same one, and each would need a second to make it.</summary>
