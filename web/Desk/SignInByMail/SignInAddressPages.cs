@@ -11,8 +11,13 @@ namespace NetworkBackend.Web.Desk.SignInByMail;
 /// <param name="Code">The code of the mailed link.</param>
 /// <param name="Address">The address, or why the link does not work.</param>
 /// <param name="Replaced">The address that it replaces, if any.</param>
-/// <param name="OffersNotifications">True if the person has no address for notifications yet.</param>
-public sealed record ConfirmAddressModel(string Code, Outcome<string> Address, string? Replaced, bool OffersNotifications);
+/// <param name="NotificationAddress">The person's address for notifications, if any.</param>
+public sealed record ConfirmAddressModel(string Code, Outcome<string> Address, string? Replaced, string? NotificationAddress)
+{
+    /// <summary>True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.</summary>
+    public bool OffersNotifications =>
+        NotificationAddress is null || NotificationAddress.Equals(Replaced, StringComparison.OrdinalIgnoreCase);
+}
 
 /// <summary>Lets staff set, confirm and revoke their own sign-in address.</summary>
 internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -63,7 +68,9 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
 
         if (request.Has(NotifyField))
         {
-            MailChoice choice = new(MailPace.AtOnce, confirmed.Value, request.At.Words.Language);
+            var earlier = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
+            var pace = earlier.Address is null ? MailPace.AtOnce : earlier.Pace;
+            MailChoice choice = new(pace, confirmed.Value, request.At.Words.Language);
             await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
         }
 
@@ -93,7 +100,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     {
         var own = await grains.SignInAddresses.Own(request.By, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        ConfirmAddressModel model = new(code, address, own.Current?.Address, OffersNotifications: mail.Address is null);
+        ConfirmAddressModel model = new(code, address, own.Current?.Address, mail.Address);
         var at = address.Succeeded ? request.At : request.At.With(address.Refusal);
         return await renderer.Desk<ConfirmAddressPage>(at, model);
     }

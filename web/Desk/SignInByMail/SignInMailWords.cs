@@ -63,6 +63,10 @@ internal static class SignInMailWords
             "Send meg også e-post når noe venter",
             "Send meg òg e-post når noko ventar",
             "Also e-mail me when something is waiting"];
+        public string MoveNotifications => words[
+            "Bruk den nye adressen til varsler også",
+            "Bruk den nye adressa til varsel òg",
+            "Use the new address for notifications too"];
         public string CheckSpamOrRetype => words[
             "Se i søppelposten, eller skriv adressen på nytt.",
             "Sjå i søppelposten, eller skriv adressa på nytt.",

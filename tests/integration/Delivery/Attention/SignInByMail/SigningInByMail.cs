@@ -129,6 +129,25 @@ public class SigningInByMail(AgeingSessions gateway)
         Assert.False(await kari.IsSignedIn(kari.Phone));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task notifications_move_only_from_the_replaced_address_and_keep_their_frequency(bool isSameMailbox)
+    {
+        using var kari = await StaffMember.WithAddress(gateway);
+        var notified = isSameMailbox ? kari.Inbox.Address.ToUpperInvariant() : $"post@{kari.Centre}.example";
+        await kari.Phone.Follow("Meg");
+        await kari.Phone.Press("Lagre", ("epost", notified), ("epostvalg", "Daily"));
+        Inbox next = new(gateway, $"ny@{kari.Centre}.example");
+        await kari.Propose(next.Address);
+
+        await kari.Phone.Open(await next.NextLink());
+        await kari.Phone.Press("Bekreft adressen");
+
+        await kari.Phone.Follow("Meg");
+        var page = kari.Phone.Page;
+        Assert.Equal(isSameMailbox ? next.Address : notified, page.QuerySelector("[name=epost]")?.GetAttribute("value"));
+        Assert.Equal("Daily", page.QuerySelector("[name=epostvalg][checked]")?.GetAttribute("value"));
+    }
+
     [Fact]
     public async Task the_second_colleague_to_confirm_an_address_is_refused()
     {
