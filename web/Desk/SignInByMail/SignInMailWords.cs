@@ -67,6 +67,10 @@ internal static class SignInMailWords
             "Bruk den nye adressen til varsler også",
             "Bruk den nye adressa til varsel òg",
             "Use the new address for notifications too"];
+        public string AlreadyConfirmedAddress => words[
+            "Har du allerede bekreftet adressen?",
+            "Har du allereie stadfesta adressa?",
+            "Have you already confirmed the address?"];
         public string CheckSpamOrRetype => words[
             "Se i søppelposten, eller skriv adressen på nytt.",
             "Sjå i søppelposten, eller skriv adressa på nytt.",

@@ -77,7 +77,13 @@ internal sealed class SignInAddressesGrain(
             return found.Refusal;
         }
 
-        return await Check(by, found.Value, cancellation) is { } refusal ? refusal : found.Value.Address;
+        var mailbox = found.Value;
+        if (mailbox.IsConfirmed && policy.IsOffered)
+        {
+            return SignInMailRefusals.Unchanged;
+        }
+
+        return await Check(by, mailbox, cancellation) is { } refusal ? refusal : mailbox.Address;
     }
 
     public async Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation)

@@ -149,6 +149,22 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
+    public async Task a_reopened_confirmation_says_that_the_address_works()
+    {
+        using var kari = await StaffMember.SignedIn(gateway);
+        await kari.Propose(kari.Inbox.Address);
+        var link = await kari.Inbox.NextLink();
+        await StaffMember.Confirm(kari.Phone, link);
+
+        await kari.Phone.Open(link);
+        await kari.Computer.Open(link);
+
+        Assert.Contains("Du logger allerede inn med denne adressen", kari.Phone.Text, StringComparison.Ordinal);
+        Assert.Contains("Har du allerede bekreftet adressen?", kari.Computer.Text, StringComparison.Ordinal);
+        Assert.NotNull(kari.Computer.Page.QuerySelector("main a[href='/logg-inn']"));
+    }
+
+    [Fact]
     public async Task the_second_colleague_to_confirm_an_address_is_refused()
     {
         using var kari = await StaffMember.SignedIn(gateway);
