@@ -48,7 +48,11 @@ internal static class AccountHelp
                 words[
                     $"Finn den i lista, og trykk på **{words.SignOutThere}**.",
                     $"Finn han i lista, og trykk på **{words.SignOutThere}**.",
-                    $"Find it in the list, and press **{words.SignOutThere}**."]),
+                    $"Find it in the list, and press **{words.SignOutThere}**."],
+                words[
+                    "Får telefonen innloggingslenkene dine på e-post? Bytt da passordet til e-posten først.",
+                    "Får telefonen innloggingslenkene dine på e-post? Byt då passordet til e-posten først.",
+                    "If the phone gets your sign-in links by e-mail, change your e-mail password first."]),
         ];
     }
 }
