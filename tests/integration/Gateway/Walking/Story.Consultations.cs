@@ -70,9 +70,11 @@ internal sealed partial class Story
         (await leader.Put($"{response}/sections/1", new { title = "Tilskudd", text = "Vi ber om tre år." }, ("If-Match", "\"1\""))).IsStatus(200);
         await Post($"{response}/amendments/1/renew", new { basedOn = 2 });
         await walker.Step(owner, "PUT", $"{response}/centres/{invited}");
+        await walker.Step(owner, "DELETE", $"{response}/centres/{invited}");
+        (await leader.Put($"{response}/centres/{invited}", new { })).IsStatus(200);
         await Put($"{response}/speakers", new { speakers = new[] { invited } });
         await Put($"{response}/lead", new { lead = invited });
-        await walker.Step(owner, "DELETE", $"{response}/centres/{owner}", self: leader);
+        (await leader.Delete($"{response}/centres/{owner}")).IsStatus(204);
     }
 
     private async Task<string> Opened()
