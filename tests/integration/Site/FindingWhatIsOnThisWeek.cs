@@ -26,7 +26,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 
         foreach (var address in new[] { "/tilbud", "/tilbud?sted=Hamar", $"/sentre/{centre}" })
         {
-            var rows = (await Page(address)).QuerySelectorAll(".days > div").Where(
+            var rows = (await DaysOnAllPages(address)).Where(
                 it => it.QuerySelector("h3")!.TextContent.StartsWith("I morgen", StringComparison.Ordinal)).SelectMany(it => it.QuerySelectorAll("li"));
             Assert.Equal(
                 [(coffee, "Bare kom"), (soup, "Meld deg på, 4 plasser igjen")],
@@ -157,5 +157,20 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         var first = address.Contains('?', StringComparison.Ordinal) ? '&' : '?';
         var reply = await gateway.Public.Get($"{address}{first}q={gateway.Name("ny")}", ("Accept", "text/html"));
         return new HtmlParser().ParseDocument(Encoding.UTF8.GetString(reply.IsStatus(200).Body));
+    }
+
+    /// <summary>The other tests of this gateway can fill more than the first page of the week.</summary>
+    private async Task<List<IElement>> DaysOnAllPages(string firstAddress)
+    {
+        List<IElement> days = [];
+        var address = firstAddress;
+        while (address is not null)
+        {
+            var page = await Page(address);
+            days.AddRange(page.QuerySelectorAll(".days > div"));
+            address = page.QuerySelector("a.more[rel=next]")?.GetAttribute("href");
+        }
+
+        return days;
     }
 }
