@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Sources.Fetching;
 using NetworkBackend.Sources.Reading;
@@ -40,7 +41,21 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
     public async Task<string?> Page(Uri address, CancellationToken cancellation)
     {
         var content = await Fetch(address, "text/html", cancellation);
-        return content is null ? null : Encoding.UTF8.GetString(content.Body.Span);
+        if (content is null)
+        {
+            return null;
+        }
+
+        // A robot check can have a successful status. Taken for a hearing without a deadline, it would never be read again.
+        var page = Encoding.UTF8.GetString(content.Body.Span);
+        var isHtml = content.ContentType?.Contains("html", StringComparison.OrdinalIgnoreCase) == true;
+        if (isHtml && !HearingOrDeadline().IsMatch(page))
+        {
+            Report(address, FetchFailure.Challenged.Code);
+            return null;
+        }
+
+        return page;
     }
 
     /// <summary>Forgets the pages that this pass no longer needed. Their warning would never end.</summary>
@@ -71,6 +86,9 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         _ofThisPass[address] = new(withoutPassword, code);
         NotRead(withoutPassword, code);
     }
+
+    [GeneratedRegex("h(?:ø|&oslash;|&#248;|&#xf8;)y?ring|frist", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex HearingOrDeadline();
 
     [LoggerMessage(LogLevel.Warning, "Hearings or their deadlines may be missing, because {Address} could not be read "
         + "({Code}); it is tried again in an hour")]

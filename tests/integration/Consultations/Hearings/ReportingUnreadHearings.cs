@@ -69,6 +69,23 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassF
         Assert.Empty(fetcher.Failures);
     }
 
+    [Theory]
+    [InlineData("text/html", "<title>Just a moment...</title><a href='/horing/id1'>Continue</a>", true)]
+    [InlineData("text/html; charset=utf-8", "<title>Request Rejected</title>", true)]
+    [InlineData("text/html", "<h1>HØYRING om ettervern</h1>", false)]
+    [InlineData("text/html", "<h1>H&#xF8;ring om ettervern</h1>", false)]
+    [InlineData("text/html", "<p>Frist for innspill kommer</p>", false)]
+    public async Task a_page_that_mentions_no_hearing_is_reported_as_a_robot_check(string type, string body, bool isReported)
+    {
+        var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
+        var site = gateway.Government.Answers("/side", $"200 OK\nContent-Type: {type}", Encoding.UTF8.GetBytes(body));
+
+        var page = await fetcher.Page(site.At("/side"), default);
+
+        Assert.Equal(isReported ? null : body, page);
+        Assert.Equal(isReported ? "source.challenged" : null, fetcher.Failures.SingleOrDefault()?.Code);
+    }
+
     [Theory, InlineData("""{ "horinger_liste": [] }"""), InlineData("<rss><channel></channel></rss>")]
     public async Task an_empty_list_is_no_failure(string list)
     {
