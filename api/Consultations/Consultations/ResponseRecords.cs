@@ -273,7 +273,9 @@ internal sealed record JointResponseResponse(
 
     /// <summary>
     /// What you can do next: the <c>operationId</c> of each change that the state, your role and your scopes allow now,
-    /// such as <c>putVerdict</c>. A request can still be refused for its content. <c>resolveThread</c> is never listed.
+    /// such as <c>putVerdict</c>. A request can still be refused for its content, and <c>beginSigning</c> for findings
+    /// that you have yet to confirm. <c>resolveThread</c> is never listed. <c>leaveResponse</c> is listed if your own
+    /// organisation can leave, and says nothing about taking another party off.
     /// </summary>
     public ImmutableArray<string> AllowedOperations { get; init; }
 
