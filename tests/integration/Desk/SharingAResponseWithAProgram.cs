@@ -11,6 +11,7 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
     [Fact]
     public async Task waits_for_the_review_and_loses_nothing_to_an_incomplete_form()
     {
+        await gateway.Centre(); // The form asks about parties only if another centre exists.
         var centre = await gateway.Centre();
         var program = await gateway.KeyFor(centre, "editor");
         using var lead = await Visitor.For(gateway, centre, "leader");
