@@ -190,7 +190,7 @@ internal static class ConsultationRefusals
 
     public static Refusal NotYourParty { get; } = new(
         RefusalKind.Forbidden, "response.not_your_party",
-        "Only the lead removes another party, and only one that has not answered or written anything. Others leave by themselves.");
+        "Only an editor of the lead removes another party, and only one that has not answered or written anything. Others leave by themselves.");
     public static Refusal ContributedMeanwhile { get; } = new(
         RefusalKind.Conflict, "response.contributed_meanwhile", "Somebody wrote or commented at the same moment. Send the request again.");
 
