@@ -18,7 +18,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     [InlineData(JointTextKind.OralHearing, "Lag det ferdige notatet", "Vi har sendt notatet")]
     public async Task the_downloaded_file_is_public_only_after_the_confirmation(JointTextKind kind, string finish, string sent)
     {
-        var text = await Staged.On(gateway, TextStage.Signed, kind);
+        var text = await Staged.On(gateway, TextStage.WithSignature, kind);
         using var lead = await text.Open(text.Lead);
         using var party = await text.Open(text.Party);
         await lead.Press(finish);

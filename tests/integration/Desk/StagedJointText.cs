@@ -17,7 +17,7 @@ public enum TextStage
     Discussed,
     Frozen,
     Asked,
-    Signed,
+    WithSignature,
     Ready,
     SignOffEnded,
     FileFixed,
@@ -79,20 +79,20 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 await (LeadFinishes ? Discuss() : Done(text.Freeze(By(lead), none)));
                 await Done(text.BeginSigning(By(lead), none));
                 break;
-            case TextStage.Signed:
+            case TextStage.WithSignature:
                 await Reach(TextStage.Asked);
                 await Sign(lead);
                 break;
             case TextStage.Ready:
-                await Reach(TextStage.Signed);
+                await Reach(TextStage.WithSignature);
                 await Sign(party);
                 break;
             case TextStage.SignOffEnded:
-                await Reach(TextStage.Signed);
+                await Reach(TextStage.WithSignature);
                 await Done(text.EndSigning(By(lead), none));
                 break;
             case TextStage.FileFixed:
-                await Reach(LeadFinishes ? TextStage.Signed : TextStage.Ready);
+                await Reach(LeadFinishes ? TextStage.WithSignature : TextStage.Ready);
                 await Done(text.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none));
                 break;
             case TextStage.Submitted:

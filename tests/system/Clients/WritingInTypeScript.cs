@@ -61,7 +61,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) :
     private static async Task<Visitor> SignInAsLeader(Server server, string organisation)
     {
         const string role = "leader";
-        using HttpClient http = new() { BaseAddress = server.Address };
+        using HttpClient http = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = server.Address };
         Client operators = new(http, server.OperatorKey);
         var person = (await operators.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
         (await operators.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).IsStatus(200);

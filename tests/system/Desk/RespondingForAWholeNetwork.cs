@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Site;
 using static NetworkBackend.Tests.Desk.RespondingOnPhones;
 

@@ -109,7 +109,7 @@ public class RandomHistories
                 return "somebody else leads, or has access";
             }
 
-            var outsider = new ResponseViews(null!, TimeProvider.System).View(default, new(_it, 0), Caller.Public, coordinates: false);
+            var outsider = new ResponseViews(null!, TestClock.Provider).View(default, new(_it, 0), Caller.Public, coordinates: false);
             var isPublic = outsider.Response is not null || SubmissionOutbox.MessageFor(Consultation.None, _it) is not null;
             if (isPublic != (_sent is not null))
             {
