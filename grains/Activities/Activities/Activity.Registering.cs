@@ -62,7 +62,10 @@ internal sealed partial record Activity
         var isWaitlisted = !Seats.Of(requested.Mode)!.HasRoomFor(requested, Rules.MostPasses);
         return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
         {
+            // A repeat shares the seat of the first registration.
             RepeatOf = repeats is { IsKnownToCaller: true } ? repeats.Id : null,
+
+            // A duplicate counts like any other, so that the caller does not learn that the person has signed up.
             DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
             EnteredWith = registration.Person is null ? null : by.Key,
         };

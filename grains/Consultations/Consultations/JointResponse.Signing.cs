@@ -29,6 +29,10 @@ internal sealed partial record JointResponse
     };
 
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
+    /// <remarks>
+    /// <c>ConsultationGrain.Judge</c> checks what the response does not know: that the headline is the one that was read, that the
+    /// centre has not closed down, the lengths of the texts, and that only an operator gives a verdict another date.
+    /// </remarks>
     public Decision<ConsultationEvent> Judge(
         Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
     {
