@@ -10,8 +10,6 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 
     protected string Here => $"{At.Home}/svar/{Model.Hearing.Id}";
 
-    protected bool IsLead => At.By.MayEditFor(Response.Lead);
-
     protected bool MayDiscuss => Response.Allows(ResponseAction.Discuss);
 
     protected bool IsOpEd => Response.Kind == JointTextKind.OpEd;

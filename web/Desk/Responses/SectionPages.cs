@@ -32,16 +32,13 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
     /// <summary>The organisation's own text that another one replaced; null if there is none, or if somebody has seen it.</summary>
     public ReplacedText? Replaced { get; init; }
 
-    /// <summary>True if the caller edits for the organisation that leads the response.</summary>
-    public bool IsLead(DeskContext at) => at.MayEdit && (Response.Lead == at.Organisation || at.By.IsOperator);
-
     /// <summary>True if the caller may write the section now.</summary>
     public bool MayWrite =>
         Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(Number);
 
     /// <summary>True if the caller may choose who writes the section.</summary>
     public bool ChoosesWriters(DeskContext at) =>
-        MayWrite && IsLead(at) && Response is { Centres.Length: > 1, LeadFinishes: false };
+        MayWrite && at.By.IsLead(Response) && Response is { Centres.Length: > 1, LeadFinishes: false };
 
     internal SectionModel WithForm(DeskContext at)
     {

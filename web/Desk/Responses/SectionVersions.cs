@@ -27,8 +27,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        var isWriter = response.Lead == it.Organisation || section.Contributors.Contains(it.Organisation);
-        if (!isWriter && !it.By.IsOperator)
+        if (!it.By.MaySeeVersions(response, section.Contributors))
         {
             return null;
         }
