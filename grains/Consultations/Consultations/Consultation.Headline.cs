@@ -16,7 +16,7 @@ internal sealed partial record Consultation
     {
         var isCurrent = (verdict.Title ?? Profile.Title) == Profile.Title
             && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer
-            && (verdict.Reference is null || KeepsReference(verdict.Reference, Profile.Reference));
+            && (verdict.Reference is null || !ReplacesPrintedReference(verdict.Reference, Profile.Reference));
         return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
     }
 
@@ -55,14 +55,19 @@ internal sealed partial record Consultation
     /// </summary>
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
-        var isNew = change.Profile.Title != Profile.Title || change.Profile.Issuer != Profile.Issuer
-            || !KeepsReference(Profile.Reference, change.Profile.Reference);
-        return isNew ? [change, .. Response.LapseOnHeadline()] : [change];
+        var isAnotherLetter = change.Profile.Title != Profile.Title
+            || change.Profile.Issuer != Profile.Issuer
+            || ReplacesPrintedReference(Profile.Reference, change.Profile.Reference);
+        return isAnotherLetter ? [change, .. Response.LapseOnHeadline()] : [change];
     }
 
     private static (string Title, string Issuer, string? Reference) HeadlineOf(ConsultationProfile profile) =>
         (profile.Title, profile.Issuer, profile.Reference);
 
-    /// <summary>A forgotten reference can be filled in. An op-ed prints none, so any will do.</summary>
-    private bool KeepsReference(string? read, string? printed) => IsOpEd || string.IsNullOrWhiteSpace(read) || read == printed;
+    /// <summary>Filling in a forgotten reference replaces nothing that the parties have read. An op-ed prints none.</summary>
+    private bool ReplacesPrintedReference(string? before, string? after)
+    {
+        var wasPrinted = !IsOpEd && !string.IsNullOrWhiteSpace(before);
+        return wasPrinted && after != before;
+    }
 }
