@@ -302,6 +302,14 @@ public sealed partial record ResponseView(
     [Id(13)]
     public ImmutableArray<int> WritableSections { get; init; } = [];
 
+    /// <summary>True if the caller acts for the lead.</summary>
+    [Id(14)]
+    public bool CallerLeads { get; init; }
+
+    /// <summary>The numbers of the sections that are the caller's to write, also if they are locked or deleted.</summary>
+    [Id(15)]
+    public ImmutableArray<int> OwnSections { get; init; } = [];
+
     /// <summary>The hash of the finished file that waits to be sent; null if there is none.</summary>
     [Id(20)]
     public FileHash? FixedFile { get; init; }

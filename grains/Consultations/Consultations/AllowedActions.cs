@@ -13,6 +13,8 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 {
     private const string AnyReason = "reason";
 
+    public bool Leads => Response.ForLead(by) is null;
+
     private JointResponse Response => text.Response;
 
     private Refusal? ClosedRefusal => text.NotOpenTo(by, now);
@@ -25,6 +27,9 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     public IEnumerable<int> WritableSections() =>
         Response.Sections.Where(it => Response.CannotWrite(by, it, ClosedRefusal) is null).Select(it => it.Number);
+
+    public IEnumerable<int> OwnSections() =>
+        Response.Sections.Where(it => Response.ForContributor(by, it) is null).Select(it => it.Number);
 
     public bool CanConfirm(PlacedFinding finding) =>
         !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, ClosedRefusal) is null;
@@ -80,7 +85,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
     private bool CanAsk()
     {
-        var needsPerson = by.Person is null && Response.CannotAskUnreviewed() is not null;
+        var needsPerson = !JointResponse.CanReview(by) && Response.CannotAskUnreviewed() is not null;
         return !needsPerson && HasEffect(Response.BeginSigning(by, text.Plan, ClosedRefusal, now));
     }
 

@@ -39,7 +39,7 @@ internal sealed partial class ConsultationGrain
         }
 
         var found = await findings.Preview(Id, section!, stored!.Body);
-        return Unconfirmed(found, section, party: null);
+        return Unconfirmed(by, found, section, party: null);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
@@ -52,7 +52,7 @@ internal sealed partial class ConsultationGrain
             return refusal;
         }
 
-        return Unconfirmed(await findings.Preview(Id, party, words!), section: null, party);
+        return Unconfirmed(by, await findings.Preview(Id, party, words!), section: null, party);
     }
 
     public async Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation)
@@ -217,12 +217,15 @@ internal sealed partial class ConsultationGrain
     }
 
     private ImmutableArray<FindingView> Unconfirmed(
-        ImmutableArray<Finding> found, Section? section, OrganisationId? party) =>
+        Caller caller, ImmutableArray<Finding> found, Section? section, OrganisationId? party) =>
     [
         .. from finding in found.Take(ResponseFindings.Most)
            let id = ResponseFindings.IdOf(finding)
            where !Journal.Durable.State.Response.Confirmed.Contains(id)
            let part = ResponseFindings.PartOf(finding, section?.Title)
-           select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false),
+           select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
+           {
+               CanBeConfirmed = JointResponse.CanReview(caller),
+           },
     ];
 }

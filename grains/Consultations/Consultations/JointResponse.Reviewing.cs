@@ -13,6 +13,9 @@ internal sealed partial record JointResponse
     /// <summary>Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.</summary>
     private bool IsTextReviewed => Parts.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
+    /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
+    public static bool CanReview(Caller by) => by.Person is not null;
+
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
     public Refusal? CannotAskUnreviewed() => WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
 

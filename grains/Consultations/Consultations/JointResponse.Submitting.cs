@@ -192,7 +192,7 @@ internal sealed partial record JointResponse
     /// </summary>
     private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
     {
-        if (by.Person is null)
+        if (!CanReview(by))
         {
             return ConsultationRefusals.FindingNeedsAPerson;
         }

@@ -293,7 +293,7 @@ internal sealed partial record JointResponse
 
     public Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
-    private Refusal? ForContributor(Caller by, Section section) =>
+    public Refusal? ForContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
 
     private PlanRule FirstPlanRule(Caller by, Consultation consultation, NewResponse request, DateTimeOffset now)

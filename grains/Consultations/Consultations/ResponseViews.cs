@@ -80,6 +80,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             FixedFile = it.FixedFile?.Hash,
             Actions = allowed.OnResponse(),
             WritableSections = [.. allowed.WritableSections()],
+            CallerLeads = allowed.Leads,
+            OwnSections = [.. allowed.OwnSections()],
         };
     }
 

@@ -11,6 +11,34 @@ namespace NetworkBackend.Tests.Desk;
 [Collection("desk")]
 public class PressingEveryOfferedButton(RunningGateway gateway)
 {
+    private const string GoOn = "Dette kan stå, gå videre";
+    private const string OnlyStaffConfirm = "Bare en som er logget inn med sitt eget navn";
+
+    [Theory, InlineData(TextStage.Discussed), InlineData(TextStage.Asked)]
+    public async Task offers_an_operator_to_correct_personal_data_but_not_to_confirm_it(TextStage stage)
+    {
+        var lead = await gateway.Centre();
+        StagedJointText texts = new(gateway, new(lead), new(await gateway.Centre())) { LeadFinishes = true };
+        var address = $"/desk/{lead}/svar/{await texts.Create(stage)}";
+        using var staff = await SignedInOperator.At(gateway);
+
+        if (stage == TextStage.Asked)
+        {
+            await staff.Open($"{address}/del/1");
+            await staff.Press(ButtonsOf(staff)[0], [("tekst-del", "Ring 912 34 567.")]);
+        }
+        else
+        {
+            await staff.Open(address);
+            await staff.Press(ButtonsOf(staff).Single(it => it.Value == "signering"), []);
+        }
+
+        Assert.Contains(OnlyStaffConfirm, staff.Text);
+        Assert.DoesNotContain(GoOn, staff.Text);
+        await ReturnToText(staff);
+        Assert.Contains("Ring 912 34 567.", staff.Page.QuerySelector("[name=tekst-del]")!.TextContent);
+    }
+
     [Fact]
     public async Task succeeds_while_the_file_is_fixed() =>
         await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
@@ -40,7 +68,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
                     var button = ButtonsOf(staff)[index];
                     await Press(staff, button, party, outsider);
                     pressed++;
-                    if (!await IsAccepted(staff, isPerson: role != "operator"))
+                    if (!await IsAccepted(staff))
                     {
                         var message = staff.Page.QuerySelector("[role=alert]")?.TextContent;
                         refused.Add($"{stage}, {role} of {(centre == lead ? "the lead" : "another")}, {page} «{button.TextContent}»: {message}");
@@ -93,21 +121,31 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         };
     }
 
-    /// <summary>The question about personal data is no refusal. Only a person can answer it.</summary>
-    private static async Task<bool> IsAccepted(Visitor staff, bool isPerson)
+    /// <summary>The question about personal data is no refusal, but its answer must be accepted.</summary>
+    private static async Task<bool> IsAccepted(Visitor staff)
     {
-        const string GoOn = "Dette kan stå, gå videre";
         if (staff.Text.Contains(GoOn, StringComparison.Ordinal))
         {
-            if (!isPerson)
-            {
-                return true;
-            }
-
             await staff.Press(GoOn);
+        }
+        else if (staff.Text.Contains(OnlyStaffConfirm, StringComparison.Ordinal))
+        {
+            await ReturnToText(staff);
         }
 
         return staff.Status == 200;
+    }
+
+    private static async Task ReturnToText(Visitor staff)
+    {
+        if (staff.Page.QuerySelector("main .tasks a") is { } section)
+        {
+            await staff.Open(section.GetAttribute("href")!);
+        }
+        else
+        {
+            await staff.Press("Rett teksten");
+        }
     }
 
     private static string Shifted(IElement date, int days) =>

@@ -26,6 +26,9 @@ public sealed record PersonalDataQuestion(
     /// <summary>True if something else than a publication follows, such as signing.</summary>
     public bool IsStep { get; init; }
 
+    /// <summary>False if the caller can only correct the passages.</summary>
+    public bool CanBeConfirmed { get; init; } = true;
+
     /// <summary>Files whose properties nobody has seen yet. Their ids are among <see cref="Findings"/>.</summary>
     public ImmutableArray<NotableFile> Files { get; init; } = [];
 }

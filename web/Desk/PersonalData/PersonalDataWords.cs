@@ -25,6 +25,10 @@ internal static class PersonalDataWords
             "Dette kan stå, publiser", "Dette kan stå, publiser", "This can stay, publish"];
         public string MayStandGoOn => words[
             "Dette kan stå, gå videre", "Dette kan stå, gå vidare", "This can stay, continue"];
+        public string OnlyStaffConfirm => words[
+            "Bare en som er logget inn med sitt eget navn, kan si at dette kan stå. Rett teksten, eller be noen på senteret om å gå videre.",
+            "Berre ein som er logga inn med sitt eige namn, kan seie at dette kan stå. Rett teksten, eller be nokon på senteret om å gå vidare.",
+            "Only somebody who is signed in under their own name can let this stay. Correct the text, or ask the centre’s staff to continue."];
         public string CorrectText => words["Rett teksten", "Rett teksten", "Correct the text"];
 
         /// <summary>The reason for opening a locked text again, which the participants read.</summary>

@@ -30,7 +30,11 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
 
         var passages = open.Select(it => new MarkedPassage(it.Part!.Excerpt, [(0, it.Part.Excerpt.Length)], [it.Kind]));
         var ids = open.Select(it => it.Id.Value);
-        PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], [.. ids]) { IsStep = true };
+        PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], [.. ids])
+        {
+            IsStep = true,
+            CanBeConfirmed = open.All(it => it.CanBeConfirmed),
+        };
         var page = await renderer.Desk<PersonalDataPage>(request.At, question);
         return page with { Status = StatusCodes.Status422UnprocessableEntity };
     }

@@ -148,7 +148,11 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         });
         var fields = it.Form.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
             .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));
-        PersonalDataQuestion question = new(it.Path, [.. fields], [.. passages], [.. findings.Select(finding => finding.Id.Value)]) { IsStep = true };
+        PersonalDataQuestion question = new(it.Path, [.. fields], [.. passages], [.. findings.Select(finding => finding.Id.Value)])
+        {
+            IsStep = true,
+            CanBeConfirmed = findings.All(finding => finding.CanBeConfirmed),
+        };
         return (await renderer.Desk<PersonalDataPage>(it.At, question)) with { Status = StatusCodes.Status422UnprocessableEntity };
     }
 

@@ -37,21 +37,21 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
         Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(Number);
 
     /// <summary>True if the caller may choose who writes the section.</summary>
-    public bool ChoosesWriters(DeskContext at) =>
-        MayWrite && at.By.IsLead(Response) && Response is { Centres.Length: > 1, LeadFinishes: false };
+    public bool ChoosesWriters =>
+        MayWrite && Response is { CallerLeads: true, Centres.Length: > 1, LeadFinishes: false };
 
     internal SectionModel WithForm(DeskContext at)
     {
         var others = Response.Centres.Where(it => it != Response.Lead).Select(it => (it.Value, at.Site.NameOf(it)));
         var writers = Field.Checkboxes("", "skriver", others, (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value));
-        Form<SectionText> form = new(new(Section?.Section.Title ?? "", Section?.Text, Section is null && ChoosesWriters(at) ? Response.Centres : null))
+        Form<SectionText> form = new(new(Section?.Section.Title ?? "", Section?.Text, Section is null && ChoosesWriters ? Response.Centres : null))
         {
             Version = Section?.Section.Version ?? 0, VersionName = "fra-versjon", History = new(SectionVersions.Name, Hearing.Id.Value, $"{Number}"),
         };
         form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
             .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it => it with { Type = InputType.Editor, Language = Response.Language })
             .Folded(at.Words.WhoWrites)
-            .Add(ChoosesWriters(at) ? writers : null, (it, typed) =>
+            .Add(ChoosesWriters ? writers : null, (it, typed) =>
                 it with { Contributors = [.. Response.Centres.Where(id => id == Response.Lead || typed.Form["skriver"].Contains(id.Value))] });
         return this with { Form = form };
     }

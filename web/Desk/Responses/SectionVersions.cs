@@ -27,7 +27,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        if (!it.By.MaySeeVersions(response, section.Contributors))
+        if (!response.OwnSections.Contains(number))
         {
             return null;
         }

@@ -115,7 +115,7 @@ public class Registering
         Assert.Equal([new Registered(Id(1), AttendanceMode.Physical, 1, null, false)], two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable());
 
     [Fact]
-    public void only_organisers_register_people_if_sign_up_is_on_another_website()
+    public void sign_up_on_another_website_refuses_a_visitor_but_not_an_organiser()
     {
         var change = ActivityChange.None with { Profile = Profile with { SignUpUrl = "https://example.org/kurs" } };
         var elsewhere = two.After(it => it.Change(change));

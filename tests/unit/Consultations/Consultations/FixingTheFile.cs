@@ -19,6 +19,20 @@ public class FixingTheFile
     private static readonly Consultation finished = signed.After(signed.FixFile());
 
     [Fact]
+    public void the_lead_keeps_its_role_and_sections_while_it_cannot_write()
+    {
+        AllowedActions ofLead = new(finished, lead, Noon);
+        AllowedActions ofReader = new(finished, lead with { Role = Role.Reader }, Noon);
+
+        Assert.True(ofLead.Leads);
+        Assert.Empty(ofLead.WritableSections());
+        Assert.Contains(1, ofLead.OwnSections());
+        Assert.False(ofReader.Leads);
+        Assert.Empty(ofReader.OwnSections());
+        Assert.False(new AllowedActions(finished, Leader(Varres), Noon).Leads);
+    }
+
+    [Fact]
     public void nobody_can_change_the_letter()
     {
         Assert.Equal([ResponseAction.Reopen, ResponseAction.Abandon, ResponseAction.Redact], ActionsBesideSending(Leader(Kbt)));
