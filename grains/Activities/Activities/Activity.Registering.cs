@@ -8,7 +8,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Registrations, the waiting list and attendance.</summary>
+/// <summary>Changes to registrations, the waiting list and attendance.</summary>
 internal sealed partial record Activity
 {
     private const int MostInOneEvent = 1000;
@@ -35,114 +35,6 @@ internal sealed partial record Activity
     public DateTimeOffset? ForgetsAt(Registration who) =>
         IsForgotten || who.Cause == SeatCause.Erased ? null
             : who.ForgetAt is { } own && !(ForgetAt < own) ? own : ForgetAt;
-
-    /// <summary>Registers a person, last in the order of arrival.</summary>
-    /// <param name="by">The caller.</param>
-    /// <param name="id">The id of the new registration.</param>
-    /// <param name="registration">The requested registration.</param>
-    /// <param name="earlier">The same person's earlier registrations.</param>
-    /// <param name="now">The current time.</param>
-    /// <param name="repeats">The registration that the same person has already, if that is no reason to refuse this one.</param>
-    public Decision<ActivityEvent> Register(
-        Caller by, RegistrationId id, NewRegistration registration, ImmutableArray<RegistrationId> earlier, DateTimeOffset now,
-        FirstRegistration? repeats = null)
-    {
-        Registration requested = new(
-            id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
-        var refusal = Hidden(by)
-            ?? CheckWhoRegisters(by, registration)
-            ?? CheckNotRegistered(earlier, now)
-            ?? CheckSignUpIsOpen(by, now)
-            ?? CheckRequestedSeats(by, requested);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var isWaitlisted = !Seats.Of(requested.Mode)!.HasRoomFor(requested, Rules.MostPasses);
-        return new Registered(id, requested.Mode, requested.Party, requested.ShareOf, isWaitlisted)
-        {
-            // A repeat shares the seat of the first registration.
-            RepeatOf = repeats is { IsKnownToCaller: true } ? repeats.Id : null,
-
-            // A duplicate counts like any other, so that the caller does not learn that the person has signed up.
-            DuplicateOf = repeats is { IsKnownToCaller: false } ? repeats.Id : null,
-            EnteredWith = registration.Person is null ? null : by.Key,
-        };
-    }
-
-    private Refusal? CheckWhoRegisters(Caller by, NewRegistration registration)
-    {
-        var isForCaller = registration.Person is null;
-        if (isForCaller)
-        {
-            return by.Person is null ? ActivityRefusals.NeedsAPerson : null;
-        }
-
-        // A co-organising partner can enter somebody's details, but cannot register a person by their id.
-        var isEnteredByPartner = registration.Details is not null && IsCoOrganiser(by);
-        return EditsForOrganiser(by) || isEnteredByPartner ? null : ActivityRefusals.ForOthers;
-    }
-
-    private Refusal? CheckNotRegistered(ImmutableArray<RegistrationId> earlier, DateTimeOffset now)
-    {
-        var isRegistered = earlier.Any(id => Seats.Find(id) is { } registration && IsExpected(registration, now));
-        return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
-    }
-
-    private Refusal? CheckSignUpIsOpen(Caller by, DateTimeOffset now)
-    {
-        if (!IsRegistrationOpen)
-        {
-            return ActivityRefusals.NotOpen;
-        }
-
-        // Organisers can add people who arrive without a registration.
-        var isPastDeadline = !TakesSignUps(now);
-        if (isPastDeadline && !EditsForOrganiser(by))
-        {
-            return ActivityRefusals.NotOpen;
-        }
-
-        var signUpIsElsewhere = Facts!.Profile.SignUpUrl is not null;
-        if (signUpIsElsewhere && !EditsForOrganiser(by) && !IsCoOrganiser(by))
-        {
-            return ActivityRefusals.NotOpen;
-        }
-
-        return null;
-    }
-
-    /// <summary>A full activity is no reason to refuse, because it has a waiting list.</summary>
-    private Refusal? CheckRequestedSeats(Caller by, Registration requested)
-    {
-        if (Seats.Of(requested.Mode) is not { } pool)
-        {
-            return ActivityRefusals.NoSuchMode;
-        }
-
-        if (IsPartyTooLarge(pool, requested))
-        {
-            return ActivityRefusals.PartyTooLarge;
-        }
-
-        if (requested.ShareOf is not { } centre)
-        {
-            return null;
-        }
-
-        if (!pool.Plan.Shares.Any(it => it.Centre == centre))
-        {
-            return ActivityRefusals.NoSuchShare;
-        }
-
-        var mayUseShare = by.Organisation == centre || EditsForOrganiser(by);
-        return mayUseShare ? null : ActivityRefusals.ShareOfOthers;
-    }
-
-    private bool IsPartyTooLarge(Pool pool, Registration registration) => registration.Party > Rules.LargestParty || !pool.CanEverFit(registration);
-
-    private bool EditsForOrganiser(Caller by) => ForOrganisers(by) is null;
 
     /// <summary>
     /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
@@ -364,10 +256,6 @@ internal sealed partial record Activity
     private bool HasSeat => Enum.GetValues<AttendanceMode>().Select(Seats.Of).OfType<Pool>().Any(pool =>
         pool.HasRoomFor(new(default, Seats.NextOrder, AttendanceMode.Physical, 1, null, RegistrationState.Registered, SeatCause.Free), Rules.MostPasses));
 
-    /// <summary>True while registration is open, which is when seats are given.</summary>
-    [JsonIgnore]
-    public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHalt.None;
-
     /// <summary>True from the start of the last day on, unless the activity was postponed or cancelled.</summary>
     private bool TookPlace(DateTimeOffset now) =>
         Phase >= ActivityPhase.Held
@@ -385,8 +273,6 @@ internal sealed partial record Activity
     }
 
     private bool IsTaking(DateTimeOffset now) => IsRegistrationOpen && Schedule.NextStart(now) is not null;
-
-    private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpCloses(Facts!);
 
     /// <summary>How long before the start organisers can record attendance.</summary>
     private static readonly TimeSpan DoorsOpenBefore = TimeSpan.FromHours(3);
@@ -453,8 +339,3 @@ internal sealed partial record Activity
         ];
     }
 }
-
-/// <summary>The registration that somebody has already who is registered again.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="IsKnownToCaller">True if whoever registers them again may know of it. Only then does the new one take no seat.</param>
-internal sealed record FirstRegistration(RegistrationId Id, bool IsKnownToCaller);

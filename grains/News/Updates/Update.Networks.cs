@@ -90,7 +90,7 @@ internal sealed partial record Update
 
     private Refusal? CheckNetworks(ContentHashes said) =>
         said.Networks.Any(RemovedFrom.Contains) ? NetworkRefusals.Removed
-        : IsOfMember && said.Networks.IsEmpty && State != UpdateState.Withdrawn ? UpdateRefusals.OwnerNotACentre
+        : IsOfMember && said.Networks.IsEmpty && State != UpdateState.Withdrawn ? UpdateRefusals.OwnerCannotPublish
         : null;
 
     private Update With(UpdateNetworkRemoved removed) => this with

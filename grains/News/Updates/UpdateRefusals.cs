@@ -110,7 +110,7 @@ internal static class UpdateRefusals
         "Others kept changing the update at the same time, so nothing was changed or redacted. Send the same request again.");
     public static Refusal BackdatingNotAllowed { get; } = new(
         RefusalKind.Forbidden, "update.backdating", "Only operators can import earlier publications. Leave the date out.");
-    public static Refusal OwnerNotACentre { get; } = new(
+    public static Refusal OwnerCannotPublish { get; } = new(
         RefusalKind.Invalid, "update.owner_not_a_centre",
         "The owner must be a centre, or a member that names one of its networks in `networks`.");
 

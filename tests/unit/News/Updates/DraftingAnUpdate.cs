@@ -94,7 +94,7 @@ public class DraftingAnUpdate
 
     [Fact]
     public void is_refused_when_the_owner_is_no_centre() =>
-        Assert.Equal(UpdateRefusals.OwnerNotACentre, Decide(Written, facts: NothingMissing with { NotCentres = [Kbt] }).Refusal);
+        Assert.Equal(UpdateRefusals.OwnerCannotPublish, Decide(Written, facts: NothingMissing with { NotCentres = [Kbt] }).Refusal);
 
     [Fact]
     public void is_refused_when_somebody_invited_is_no_centre() =>

@@ -1,0 +1,178 @@
+using System.Collections.Immutable;
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Shared.Consents;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>Edits of an activity's facts, seats and rules.</summary>
+internal sealed partial record Activity
+{
+    public Decision<ActivityEvent> Change(Caller by, long? basedOn, ActivityChange change, ActivityContext context, DateTimeOffset now)
+    {
+        if ((ForOrganisers(by) ?? Stale(basedOn)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Phase >= ActivityPhase.Held && !change.ErasesEarlier)
+        {
+            return ActivityRefusals.IsOver;
+        }
+
+        var invited = (change.Organisers ?? []).Distinct().Except(Others.Parties).ToImmutableArray();
+        if (invited.Contains(Owner))
+        {
+            return ActivityRefusals.OwnerInvited;
+        }
+
+        if (context.Check() is { } missing)
+        {
+            return missing;
+        }
+
+        var edited = FactsAfter(change, context.Surroundings, now);
+        if (!edited.Succeeded)
+        {
+            return edited.Refusal;
+        }
+
+        var (seats, seatsRefusal) = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares) : (Planned, null);
+        if (seats is null)
+        {
+            return seatsRefusal!;
+        }
+
+        var facts = edited.Value;
+        var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
+        var invalid = CheckChangedFacts(change, facts, invited, now)
+            ?? CheckChangedSeats(seats, rules, facts.Times, invited)
+            ?? AnnounceActivity.OutOfScope(by, this, facts)
+            ?? CheckLimits(facts);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
+        // Only an edit can enter a period again.
+        var entersPeriod = Times.Starts is null && change.Time is not null;
+        return OnlyTextsOnceHeld(Changes(facts, seats, rules, invited, now))
+            .Then(events => With(events).Advance(by, change.Then, now))
+            .Then(_ => ConfirmSchedule(entersPeriod, now));
+    }
+
+    /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
+    private Outcome<ActivityFacts> FactsAfter(ActivityChange change, Surroundings surroundings, DateTimeOffset now)
+    {
+        var profile = surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
+        var keepsSchedule = change.Time is null && change.Programme is null;
+        var (facts, factsRefusal) = keepsSchedule
+            ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
+            : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
+        var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(change.Meeting, Facts.Meeting);
+        if ((factsRefusal ?? meetingRefusal) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var deadline = change.RemovesSignUpUntil ? null : change.SignUpUntil ?? Facts.SignUpUntil;
+        var deadlineFollowsStart = deadline == Facts.SignUpUntil;
+        return facts! with
+        {
+            Meeting = meeting,
+            IsUnlisted = change.IsUnlisted ?? Facts.IsUnlisted,
+            CertificateAfter = change.CertificateAfter == 0 ? null : change.CertificateAfter ?? Facts.CertificateAfter,
+            Welcome = change.Welcome is "" ? null : change.Welcome ?? Facts.Welcome,
+            MovedFrom = Facts.MovedFrom,
+            SignUpUntil = deadlineFollowsStart ? Schedule.SignUpUntilFrom(facts.Times.Starts, now) : deadline,
+        };
+    }
+
+    private Refusal? CheckChangedFacts(ActivityChange change, ActivityFacts facts, ImmutableArray<OrganisationId> invited, DateTimeOffset now)
+    {
+        // A stored value that the edit leaves alone must not block it.
+        var newCertificateAfter = change.CertificateAfter is null ? null : facts.CertificateAfter;
+        var newWelcome = change.Welcome is null ? null : facts.Welcome;
+        var refusal = ActivityDraft.Check(newCertificateAfter, facts)
+            ?? ActivityDraft.CheckLine(newWelcome)
+            ?? ShowsNamesToService(facts.Profile, [Owner, .. invited])
+            ?? CannotChangeService(facts.Profile, now)
+            ?? Schedule.DropsAttendedDay(facts, now);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var hasPublicTime = IsPublic && Times.Starts is not null;
+        if (hasPublicTime && facts.Times != Times)
+        {
+            return ActivityRefusals.TimeIsAShape;
+        }
+
+        var newPartners = facts.Profile.Partners.Except(Facts!.Profile.Partners);
+        return newPartners.Any(it => Mentions.Declined.Contains(it.Id)) ? ActivityRefusals.PartnerDeclined : null;
+    }
+
+    private Refusal? CheckChangedSeats(PlannedSeats seats, SeatRules rules, PlannedTime times, ImmutableArray<OrganisationId> invited)
+    {
+        var keepsNamesLonger = rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty;
+        if (keepsNamesLonger)
+        {
+            return ActivityRefusals.KeptLonger(Rules.RetentionDays);
+        }
+
+        var invalid = ActivityDraft.Check(seats, Format, [.. Parties, .. invited, .. Sharers], times) ?? ActivityDraft.Check(rules);
+        if (invalid is not null)
+        {
+            return invalid;
+        }
+
+        return IsPublic && TakesSeats(seats) ? ActivityRefusals.FewerSeats : null;
+    }
+
+    /// <summary>True if there would be fewer seats than people who have them. Then a change of the format shows first whom it concerns.</summary>
+    private bool TakesSeats(PlannedSeats seats)
+    {
+        var then = Seats.Planned(seats.Physical, seats.Digital);
+        return (IsFewer(seats.Physical, Seats.Physical?.Plan) && then.Physical!.IsOverfull)
+            || (IsFewer(seats.Digital, Seats.Digital?.Plan) && then.Digital!.IsOverfull);
+    }
+
+    private static bool IsFewer(PoolPlan? now, PoolPlan? was) => now is not null && was is not null
+        && ((now.Capacity ?? int.MaxValue) < (was.Capacity ?? int.MaxValue) || !now.Shares.Order(byCentre).SequenceEqual(was.Shares.Order(byCentre)));
+
+    private static readonly IComparer<SeatShare> byCentre = Comparer<SeatShare>.Create(
+        (one, other) => string.CompareOrdinal(one.Centre.Value, other.Centre.Value));
+
+    private Decision<ActivityEvent> Changes(ActivityFacts facts, PlannedSeats seats, SeatRules rules, ImmutableArray<OrganisationId> invite, DateTimeOffset now)
+    {
+        List<ActivityEvent> events = [];
+        if (!facts.Equals(Facts) || rules != Rules)
+        {
+            events.Add(new ActivityChanged(facts, rules, now));
+            events.AddRange(Changes(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Nothing(Seats), now)));
+        }
+
+        if (!invite.IsEmpty)
+        {
+            events.Add(new OrganisersInvited(invite));
+        }
+
+        if (seats != Planned)
+        {
+            events.Add(new SeatsPlanned(seats, now));
+        }
+
+        // Seats reserved for a large party become available when it may be skipped more often.
+        if (seats != Planned || rules.MostPasses != Rules.MostPasses)
+        {
+            events.AddRange(With(events).FillFreeSeats(SeatCause.MoreSeats, now));
+        }
+
+        return events.Count == 0 ? Decision.AlreadySo : events.ToImmutableArray();
+    }
+}
