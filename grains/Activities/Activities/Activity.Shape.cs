@@ -69,6 +69,11 @@ internal sealed partial record Activity
         var hasOtherPlace = !change.IsPlaceCorrection
             && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
         var seats = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares).Seats : null;
+        if (ActivityDraft.RepeatsACentre(seats?.Physical) || ActivityDraft.RepeatsACentre(seats?.Digital))
+        {
+            return ActivityRefusals.SharesTooLarge;
+        }
+
         var needsComingDay = Phase == ActivityPhase.Open && shape.To != Shape;
         var schedule = ScheduleWith(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
         var hasOtherDays = schedule.Value is { } facts

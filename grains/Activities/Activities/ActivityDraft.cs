@@ -127,7 +127,10 @@ internal static class ActivityDraft
         pool.Shares.IsEmpty
         || (pool.Capacity is { } capacity && pool.Shares.Sum(it => (long)it.Seats) <= capacity
             && pool.Shares.All(it => it.Seats >= 1 && organisers.Contains(it.Centre))
-            && pool.Shares.Select(it => it.Centre).Distinct().Count() == pool.Shares.Length);
+            && !RepeatsACentre(pool));
+
+    public static bool RepeatsACentre(PoolPlan? pool) =>
+        pool is not null && pool.Shares.DistinctBy(it => it.Centre).Count() < pool.Shares.Length;
 
     public static (ImmutableArray<ShownSession> Sessions, Refusal? Refusal) SessionsOf(ImmutableArray<ProgrammeSession> programme)
     {

@@ -52,6 +52,18 @@ public class ChangingTheFormat
         Assert.Equal(Those(1, 2), hybrid.Reshape(To(ActivityShape.Digital)).Seated().Select(it => it.Registration));
     }
 
+    [Theory, InlineData(ActivityShape.Physical), InlineData(ActivityShape.Hybrid)]
+    public void refuses_two_shares_for_one_centre(ActivityShape shape)
+    {
+        PoolPlan twice = new(3, [new(Sagatun, 1), new(Sagatun, 2)]);
+        var change = ActivityChange.None with { Pools = new(twice, null, null) };
+
+        var saved = physical.Save(Editor(Sagatun), null, change, To(shape), "hash", ActivityContext.Nothing, Noon);
+
+        Assert.Equal("seats.shares", Word(saved));
+        Assert.Equal("seats.shares", Word(physical.Reshape(To(shape) with { Physical = twice })));
+    }
+
     [Fact]
     public void seats_those_first_who_came_first_where_the_other_mode_is_small()
     {
