@@ -26,11 +26,13 @@ internal sealed record HelpWordList
 
     /// <summary>Replaces the list.</summary>
     /// <param name="by">The caller.</param>
+    /// <param name="editsForCentre">True if the caller is an editor or leader of a centre.</param>
     /// <param name="entries">The new list.</param>
     /// <param name="hash">Its hash.</param>
     /// <param name="now">The current time.</param>
-    public Decision<HelpWordsEvent> Write(Caller by, ImmutableArray<HelpEntry> entries, string hash, DateTimeOffset now) =>
-        !(by.IsOperator || (by.Organisation is { } organisation && by.MayEditFor(organisation))) ? HelpWordRefusals.NotAnEditor
+    public Decision<HelpWordsEvent> Write(
+        Caller by, bool editsForCentre, ImmutableArray<HelpEntry> entries, string hash, DateTimeOffset now) =>
+        !(by.IsOperator || editsForCentre) ? HelpWordRefusals.NotAnEditor
         : entries.Any(it => !it.LeadsTo.All(LeadsSomewhere)) ? HelpWordRefusals.Target
         : hash == Hash ? Decision.AlreadySo
         : new HelpWordsWritten(hash, now);

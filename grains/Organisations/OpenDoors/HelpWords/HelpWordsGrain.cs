@@ -22,8 +22,11 @@ internal sealed class HelpWordsGrain(IJournal<HelpWordList, HelpWordsEvent> jour
 
         var list = JournalJson.Write(entries);
         StoredText text = new(WrittenText.Hash("", list), "", "", list);
+        var editsForCentre = await EditsForCentre(command.By, cancellation);
         var outcome = await Record(
-            command, it => it.Write(command.By, entries, text.Hash, clock.GetUtcNow()).Unless(HelpEntryFields.All.CheckEach(entries, [])),
+            command,
+            it => it.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
+                .Unless(HelpEntryFields.All.CheckEach(entries, [])),
             AppendExtras.None with { Texts = [text], Personal = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])] }, cancellation);
         return outcome.Select(it => new HelpWordsView(it.Version, entries, it.State.Changed));
     }
@@ -39,5 +42,16 @@ internal sealed class HelpWordsGrain(IJournal<HelpWordList, HelpWordsEvent> jour
         var texts = await store.ReadTexts(Journal.Stream, [hash], cancellation);
         var entries = texts.TryGetValue(hash, out var text) ? JournalJson.Read<ImmutableArray<HelpEntry>>(text.Body) : DefaultHelpWords.All;
         return new HelpWordsView(of.Version, entries, of.State.Changed);
+    }
+
+    private async Task<bool> EditsForCentre(Caller by, CancellationToken cancellation)
+    {
+        if (by.Organisation is not { } organisation || !by.MayEditFor(organisation))
+        {
+            return false;
+        }
+
+        var notCentres = await GrainFactory.CentreQueries.Missing([organisation], cancellation);
+        return notCentres.IsEmpty;
     }
 }

@@ -137,6 +137,8 @@ public class WritingOpeningHours(RunningGateway gateway)
         (await editor.Put("/v1/help-words", script, ("If-Match", "*"))).IsProblem(422, "help.target");
         var reader = await gateway.KeyFor(await gateway.Centre(), "reader");
         (await reader.Put("/v1/help-words", words, ("If-Match", "*"))).IsProblem(403, "help.not_editor");
+        var editorOfMember = await gateway.KeyFor(await gateway.Member(), "editor");
+        (await editorOfMember.Put("/v1/help-words", words, ("If-Match", "*"))).IsProblem(403, "help.not_editor");
     }
 
     private static string? HoursOf(JsonElement centre) => centre.GetProperty("contact").GetProperty("openingHours").GetString();
