@@ -69,9 +69,11 @@ internal sealed partial record Activity
         var hasOtherPlace = !change.IsPlaceCorrection
             && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
         var seats = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares).Seats : null;
+
+        // The new seats are tried out below, before they are checked, and a pool has one share per centre.
         if (ActivityDraft.RepeatsACentre(seats?.Physical) || ActivityDraft.RepeatsACentre(seats?.Digital))
         {
-            return ActivityRefusals.SharesTooLarge;
+            return ActivityRefusals.InvalidShares;
         }
 
         var needsComingDay = Phase == ActivityPhase.Open && shape.To != Shape;

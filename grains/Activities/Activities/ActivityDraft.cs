@@ -92,7 +92,7 @@ internal static class ActivityDraft
 
         if (pools.Any(it => !AreShares(it, organisers)))
         {
-            return ActivityRefusals.SharesTooLarge;
+            return ActivityRefusals.InvalidShares;
         }
 
         var hasShares = pools.Any(it => !it.Shares.IsEmpty);

@@ -60,7 +60,7 @@ internal static class ActivityRefusals
     public static Refusal NoSeats { get; } = new(
         RefusalKind.Invalid, "seats.capacity",
         "A pool has at least one seat. Leave `capacity` out for unlimited seats, and leave out pools for modes that the activity does not have.");
-    public static Refusal SharesTooLarge { get; } = new(
+    public static Refusal InvalidShares { get; } = new(
         RefusalKind.Invalid, "seats.shares",
         "Name each organiser once, and reserve no more seats than there are. Unlimited seats cannot be reserved.");
     public static Refusal SharesWithoutDate { get; } = new(

@@ -17,7 +17,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
 
     private JointResponse Response => text.Response;
 
-    private Refusal? ClosedRefusal => text.NotOpenTo(by, now);
+    private Refusal? CannotWork => text.NotOpenTo(by, now);
 
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public ImmutableArray<ConsultationAction> OnConsultation(bool coordinates) =>
@@ -26,13 +26,13 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     public ImmutableArray<ResponseAction> OnResponse() => [.. Enum.GetValues<ResponseAction>().Where(Allows)];
 
     public IEnumerable<int> WritableSections() =>
-        Response.Sections.Where(it => Response.CannotWrite(by, it, ClosedRefusal) is null).Select(it => it.Number);
+        Response.Sections.Where(it => Response.CannotWrite(by, it, CannotWork) is null).Select(it => it.Number);
 
     public IEnumerable<int> OwnSections() =>
         Response.Sections.Where(it => Response.ForContributor(by, it) is null).Select(it => it.Number);
 
     public bool CanConfirm(PlacedFinding finding) =>
-        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, ClosedRefusal) is null;
+        !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, CannotWork) is null;
 
     private bool Allows(ConsultationAction action, bool coordinates) => action switch
     {
@@ -50,20 +50,20 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     private bool Allows(ResponseAction action) => action switch
     {
         ResponseAction.WriteSection => WritableSections().Any(),
-        ResponseAction.AddSection => Response.CannotWrite(by, section: null, ClosedRefusal) is null,
-        ResponseAction.ArrangeSections => Response.CannotArrange(by, ClosedRefusal) is null,
+        ResponseAction.AddSection => Response.CannotWrite(by, section: null, CannotWork) is null,
+        ResponseAction.ArrangeSections => Response.CannotArrange(by, CannotWork) is null,
         ResponseAction.Discuss => CanDiscuss(text.Plan),
         ResponseAction.DecideAmendment =>
             Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecide),
         ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
         ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
-        ResponseAction.Freeze => HasEffect(Response.Freeze(by, ClosedRefusal)),
+        ResponseAction.Freeze => HasEffect(Response.Freeze(by, CannotWork)),
         ResponseAction.BeginSigning => CanAsk(),
         ResponseAction.GiveVerdict =>
-            Response.CannotJudge(by, by.Organisation ?? Response.Lead, text.Plan, ClosedRefusal, now) is null,
+            Response.CannotJudge(by, by.Organisation ?? Response.Lead, text.Plan, CannotWork, now) is null,
 
         // These two would reveal whether hidden verdicts reach the quorum.
-        ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, ClosedRefusal, now)),
+        ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, CannotWork, now)),
         ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
 
         ResponseAction.ConfirmSending =>
@@ -72,7 +72,7 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
         ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
         ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,
-        ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, ClosedRefusal, now).Refusal is null,
+        ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, CannotWork, now).Refusal is null,
         ResponseAction.HandOver => Response.Centres.Length > 1 && Response.CannotChangeParties(by) is null,
         ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
         ResponseAction.Leave => by.Organisation is { } party && Response.CannotLeave(by, party) is null,
@@ -80,16 +80,16 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
         _ => false,
     };
 
-    private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, ClosedRefusal, now) is null;
+    private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, CannotWork, now) is null;
 
     /// <summary>A person confirms open findings on the way, which a program cannot.</summary>
     private bool CanAsk()
     {
-        var needsPerson = !JointResponse.CanReview(by) && Response.CannotAskUnreviewed() is not null;
-        return !needsPerson && HasEffect(Response.BeginSigning(by, text.Plan, ClosedRefusal, now));
+        var needsPerson = !JointResponse.MayConfirmFindings(by) && Response.CannotAskUnreviewed() is not null;
+        return !needsPerson && HasEffect(Response.BeginSigning(by, text.Plan, CannotWork, now));
     }
 
-    private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(by, amendment.Id, ClosedRefusal) is null;
+    private bool CanDecide(OpenAmendment amendment) => Response.CannotDecide(by, amendment.Id, CannotWork) is null;
 
     private bool CanBegin(bool coordinates)
     {

@@ -70,6 +70,8 @@ internal sealed partial record Consultation
         }
 
         var wanted = DetailsAfter(change, now);
+
+        // A text must be ready by its deadline, or by its oral hearing if that is later.
         var movesDate = wanted.ReadyBy != ReadyBy;
         return Check(wanted) switch
         {

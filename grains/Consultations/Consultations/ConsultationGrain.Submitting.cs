@@ -225,7 +225,7 @@ internal sealed partial class ConsultationGrain
            let part = ResponseFindings.PartOf(finding, section?.Title)
            select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
            {
-               CanBeConfirmed = JointResponse.CanReview(caller),
+               CanBeConfirmed = JointResponse.MayConfirmFindings(caller),
            },
     ];
 }

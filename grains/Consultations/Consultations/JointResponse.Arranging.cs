@@ -25,21 +25,21 @@ internal sealed partial record JointResponse
     /// <param name="by">The caller.</param>
     /// <param name="section">The section's number.</param>
     /// <param name="before">The number of the section that it comes to stand before; null for the end.</param>
-    /// <param name="closedRefusal">Why the consultation accepts no work; null if it does.</param>
-    public Decision<ConsultationEvent> Move(Caller by, int section, int? before, Refusal? closedRefusal)
+    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
+    public Decision<ConsultationEvent> Move(Caller by, int section, int? before, Refusal? cannotWork)
     {
         ImmutableArray<int> others = [.. Parts.Select(it => it.Number).Where(it => it != section)];
-        return CannotArrange(by, section, closedRefusal) is { } refusal ? refusal
+        return CannotArrange(by, section, cannotWork) is { } refusal ? refusal
             : before is { } next && !others.Contains(next) ? ConsultationRefusals.NoSection
             : Arranged(others.Insert(before is { } place ? others.IndexOf(place) : others.Length, section));
     }
 
     /// <summary>Deletes a section from the text. Its versions stay, and moving or writing it brings it back.</summary>
-    public Decision<ConsultationEvent> Delete(Caller by, int section, Refusal? closedRefusal) =>
-        CannotArrange(by, section, closedRefusal) is { } refusal ? refusal : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
+    public Decision<ConsultationEvent> Delete(Caller by, int section, Refusal? cannotWork) =>
+        CannotArrange(by, section, cannotWork) is { } refusal ? refusal : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
 
-    public Refusal? CannotArrange(Caller by, Refusal? closedRefusal) =>
-        ForLead(by) ?? closedRefusal ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
+    public Refusal? CannotArrange(Caller by, Refusal? cannotWork) =>
+        ForLead(by) ?? cannotWork ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
     /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
@@ -59,9 +59,9 @@ internal sealed partial record JointResponse
     private Decision<ConsultationEvent> Arranged(ImmutableArray<int> numbers) =>
         numbers.SequenceEqual(Parts.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);
 
-    private Refusal? CannotArrange(Caller by, int section, Refusal? closedRefusal)
+    private Refusal? CannotArrange(Caller by, int section, Refusal? cannotWork)
     {
         var exists = section >= 1 && section <= Sections.Length;
-        return CannotArrange(by, closedRefusal) ?? (exists ? null : ConsultationRefusals.NoSection);
+        return CannotArrange(by, cannotWork) ?? (exists ? null : ConsultationRefusals.NoSection);
     }
 }

@@ -54,7 +54,7 @@ internal sealed partial record JointResponse
                 return Decision.AlreadySo;
             }
 
-            return reviewed.BeginSigning(by, Planning.Unlimited, closedRefusal: null, now)
+            return reviewed.BeginSigning(by, Planning.Unlimited, cannotWork: null, now)
                 .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
         });
 

@@ -34,8 +34,8 @@ internal sealed partial record JointResponse
     public ImmutableArray<int> Renewed { get; init; } = [];
 
     public Decision<ConsultationEvent> Propose(
-        Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
-        CannotDiscuss(by, plan, closedRefusal, now) switch
+        Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+        CannotDiscuss(by, plan, cannotWork, now) switch
         {
             { } refusal => refusal,
             _ when !IsPart(amendment.Section) => ConsultationRefusals.NoSection,
@@ -49,10 +49,10 @@ internal sealed partial record JointResponse
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
     /// <param name="plan">The planned times.</param>
-    /// <param name="closedRefusal">Why the consultation accepts no work; null if it does.</param>
+    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
     /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Renew(
-        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
+        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
@@ -61,7 +61,7 @@ internal sealed partial record JointResponse
             { } refusal => refusal,
             _ when !by.IsOperator && by.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
             _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) => ConsultationRefusals.NothingToRenew,
-            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, closedRefusal, now),
+            _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, cannotWork, now),
         };
     }
 
@@ -70,12 +70,12 @@ internal sealed partial record JointResponse
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
-    /// <param name="closedRefusal">Why the consultation accepts no work; null if it does.</param>
+    /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
     public Decision<ConsultationEvent> Accept(
-        Caller by, int id, int carriedTo, Section? written, Refusal? closedRefusal, IEnumerable<FindingId>? confirmed = null)
+        Caller by, int id, int carriedTo, Section? written, Refusal? cannotWork, IEnumerable<FindingId>? confirmed = null)
     {
-        if (CannotDecide(by, id, closedRefusal) is { } refusal)
+        if (CannotDecide(by, id, cannotWork) is { } refusal)
         {
             return refusal;
         }
@@ -96,14 +96,14 @@ internal sealed partial record JointResponse
         };
     }
 
-    public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? closedRefusal) =>
-        CannotDecide(by, id, closedRefusal) is { } refusal ? refusal
+    public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? cannotWork) =>
+        CannotDecide(by, id, cannotWork) is { } refusal ? refusal
         : string.IsNullOrWhiteSpace(reason) ? ConsultationRefusals.NoReason
         : new AmendmentRejected(id, reasonHash);
 
     public Decision<ConsultationEvent> Comment(
-        Caller by, int section, int? thread, string text, string stored, ConsultationPlan plan, Refusal? closedRefusal,
-        DateTimeOffset now) => CannotDiscuss(by, plan, closedRefusal, now) switch
+        Caller by, int section, int? thread, string text, string stored, ConsultationPlan plan, Refusal? cannotWork,
+        DateTimeOffset now) => CannotDiscuss(by, plan, cannotWork, now) switch
     {
         { } refusal => refusal,
         _ when !IsPart(section) => ConsultationRefusals.NoSection,
@@ -112,8 +112,8 @@ internal sealed partial record JointResponse
         _ => new Commented(Comments + 1, section, thread, stored),
     };
 
-    public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? closedRefusal) =>
-        (ForStaff(by) ?? closedRefusal) switch
+    public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? cannotWork) =>
+        (ForStaff(by) ?? cannotWork) switch
         {
             { } refusal => refusal,
             _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
@@ -124,9 +124,9 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also after the comment stop.
     /// </summary>
-    public Refusal? CannotDecide(Caller by, int id, Refusal? closedRefusal)
+    public Refusal? CannotDecide(Caller by, int id, Refusal? cannotWork)
     {
-        if ((ForStaff(by) ?? closedRefusal) is { } refusal)
+        if ((ForStaff(by) ?? cannotWork) is { } refusal)
         {
             return refusal;
         }
@@ -145,8 +145,8 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the text can still change.
     /// </summary>
-    public Refusal? CannotDiscuss(Caller by, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
-        (ForStaff(by) ?? closedRefusal) switch
+    public Refusal? CannotDiscuss(Caller by, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+        (ForStaff(by) ?? cannotWork) switch
         {
             { } refusal => refusal,
             _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,

@@ -40,10 +40,10 @@ internal sealed partial record JointResponse
     public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfFinished;
 
     public Decision<ConsultationEvent> AddParty(
-        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
+        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
     {
         var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && now <= plan.SignOffStop;
-        return (CannotChangeParties(by) ?? closedRefusal) switch
+        return (CannotChangeParties(by) ?? cannotWork) switch
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,

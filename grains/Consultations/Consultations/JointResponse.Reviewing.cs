@@ -14,7 +14,7 @@ internal sealed partial record JointResponse
     private bool IsTextReviewed => Parts.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
     /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
-    public static bool CanReview(Caller by) => by.Person is not null;
+    public static bool MayConfirmFindings(Caller by) => by.Person is not null;
 
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
     public Refusal? CannotAskUnreviewed() => WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
@@ -28,7 +28,7 @@ internal sealed partial record JointResponse
         var reviewed = this;
         foreach (var id in findings.Intersect(Shown(by).Select(it => it.Finding.Id)))
         {
-            var confirmation = reviewed.Confirm(by, id, closedRefusal: null);
+            var confirmation = reviewed.Confirm(by, id, cannotWork: null);
             decision = decision.Then(_ => confirmation);
             reviewed = reviewed.With(confirmation.Events);
         }
@@ -40,7 +40,7 @@ internal sealed partial record JointResponse
     /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
     /// </summary>
     public Decision<ConsultationEvent> Advance(
-        Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
+        Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
     {
         var step = StepFrom(this);
         var decision = step.Refusal ?? ConfirmEach(by, review.Confirmed);
@@ -49,6 +49,6 @@ internal sealed partial record JointResponse
             : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze ? state.Freeze(by, closedRefusal) : state.BeginSigning(by, plan, closedRefusal, now);
+            review.Step == LockingStep.Freeze ? state.Freeze(by, cannotWork) : state.BeginSigning(by, plan, cannotWork, now);
     }
 }

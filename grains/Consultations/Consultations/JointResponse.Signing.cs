@@ -32,11 +32,12 @@ internal sealed partial record JointResponse
     /// <remarks>
     /// <c>ConsultationGrain.Judge</c> checks what the response does not know: that the headline is the one that was read, that the
     /// centre has not closed down, the lengths of the texts, and that only an operator gives a verdict another date.
+    /// <paramref name="cannotWork"/> is the result of <see cref="Consultation.NotOpenTo"/>.
     /// </remarks>
     public Decision<ConsultationEvent> Judge(
-        Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now)
+        Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
     {
-        if (CannotJudge(by, given.Centre, plan, closedRefusal, now) is { } refusal)
+        if (CannotJudge(by, given.Centre, plan, cannotWork, now) is { } refusal)
         {
             return refusal;
         }
@@ -56,11 +57,11 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
     public Refusal? CannotJudge(
-        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
-        CheckSigner(by, party) ?? closedRefusal ?? CheckSigningIsOpen(plan, now);
+        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+        CheckSigner(by, party) ?? cannotWork ?? CheckSigningIsOpen(plan, now);
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
-    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? closedRefusal, DateTimeOffset now) => (ForLead(by) ?? closedRefusal, State) switch
+    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? cannotWork, DateTimeOffset now) => (ForLead(by) ?? cannotWork, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Ready) => Decision.AlreadySo,

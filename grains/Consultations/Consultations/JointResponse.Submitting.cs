@@ -76,10 +76,10 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
-    public Decision<ConsultationEvent> Confirm(Caller by, FindingId id, Refusal? closedRefusal)
+    public Decision<ConsultationEvent> Confirm(Caller by, FindingId id, Refusal? cannotWork)
     {
         var finding = Shown(by).FirstOrDefault(it => it.Finding.Id == id);
-        return CannotConfirm(by, finding, closedRefusal) switch
+        return CannotConfirm(by, finding, cannotWork) switch
         {
             { } refusal => refusal,
             _ when Confirmed.Contains(id) => Decision.AlreadySo,
@@ -87,9 +87,9 @@ internal sealed partial record JointResponse
         };
     }
 
-    public Refusal? CannotConfirm(Caller by, PlacedFinding? finding, Refusal? closedRefusal)
+    public Refusal? CannotConfirm(Caller by, PlacedFinding? finding, Refusal? cannotWork)
     {
-        if ((ForStaff(by) ?? closedRefusal) is { } refusal)
+        if ((ForStaff(by) ?? cannotWork) is { } refusal)
         {
             return refusal;
         }
@@ -104,11 +104,11 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, Refusal? closedRefusal) =>
-        ForLead(by) ?? IfFinished ?? closedRefusal ?? CannotFinish;
+    public Refusal? CannotSubmit(Caller by, Refusal? cannotWork) =>
+        ForLead(by) ?? IfFinished ?? cannotWork ?? CannotFinish;
 
-    public Refusal? CannotSubmit(Caller by, NewSubmission request, Refusal? closedRefusal) =>
-        CannotSubmit(by, closedRefusal) ?? Check(request);
+    public Refusal? CannotSubmit(Caller by, NewSubmission request, Refusal? cannotWork) =>
+        CannotSubmit(by, cannotWork) ?? Check(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) => ForLead(by) switch
@@ -192,7 +192,7 @@ internal sealed partial record JointResponse
     /// </summary>
     private Refusal? CheckReviewer(Caller by, PlacedFinding finding)
     {
-        if (!CanReview(by))
+        if (!MayConfirmFindings(by))
         {
             return ConsultationRefusals.FindingNeedsAPerson;
         }

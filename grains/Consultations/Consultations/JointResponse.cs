@@ -134,11 +134,11 @@ internal sealed partial record JointResponse
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
     public Decision<ConsultationEvent> Write(
-        Caller by, int basedOn, Section written, Refusal? closedRefusal, OrganisationId? replaced = null,
+        Caller by, int basedOn, Section written, Refusal? cannotWork, OrganisationId? replaced = null,
         IEnumerable<FindingId>? confirmed = null)
     {
         var current = Sections.FirstOrDefault(it => it.Number == written.Number);
-        if (CannotWrite(by, current, closedRefusal) is { } refusal)
+        if (CannotWrite(by, current, cannotWork) is { } refusal)
         {
             return refusal;
         }
@@ -165,8 +165,8 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
-    public Refusal? CannotWrite(Caller by, Section? section, Refusal? closedRefusal) =>
-        (ForStaff(by) ?? closedRefusal) switch
+    public Refusal? CannotWrite(Caller by, Section? section, Refusal? cannotWork) =>
+        (ForStaff(by) ?? cannotWork) switch
         {
             { } refusal => refusal,
             _ when IsAsking && by.MayEditFor(Lead) => null,
@@ -175,7 +175,7 @@ internal sealed partial record JointResponse
             _ => ForContributor(by, section),
         };
 
-    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? closedRefusal) => (ForLead(by) ?? closedRefusal, State) switch
+    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? cannotWork) => (ForLead(by) ?? cannotWork, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Frozen) => Decision.AlreadySo,
@@ -184,8 +184,8 @@ internal sealed partial record JointResponse
         _ => new ResponseFrozen(false),
     };
 
-    public Decision<ConsultationEvent> BeginSigning(Caller by, ConsultationPlan plan, Refusal? closedRefusal, DateTimeOffset now) =>
-        (ForLead(by) ?? closedRefusal, State) switch
+    public Decision<ConsultationEvent> BeginSigning(Caller by, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+        (ForLead(by) ?? cannotWork, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
@@ -199,8 +199,8 @@ internal sealed partial record JointResponse
     };
 
     public Decision<ConsultationEvent> Reopen(
-        Caller by, string reason, string reasonHash, ConsultationPlan plan, Refusal? closedRefusal,
-        DateTimeOffset now) => (ForLead(by) ?? closedRefusal, State) switch
+        Caller by, string reason, string reasonHash, ConsultationPlan plan, Refusal? cannotWork,
+        DateTimeOffset now) => (ForLead(by) ?? cannotWork, State) switch
     {
         ({ } refusal, _) => refusal,
         (_, ResponseState.Drafting) => Decision.AlreadySo,

@@ -11,6 +11,7 @@ namespace NetworkBackend.Updates;
 /// <summary>The first draft of an update, and its revisions.</summary>
 internal sealed partial record Update
 {
+    /// <remarks>Whoever calls this checks that the key has the scope to publish or schedule.</remarks>
     public Decision<UpdateEvent> Draft(
         UpdateViewer who, UpdateDraft draft, ContentHashes hashes, UpdateContext context, DateTimeOffset now, Provenance? source = null)
     {

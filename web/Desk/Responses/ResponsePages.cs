@@ -144,7 +144,8 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         var passages = findings.Select(finding => new MarkedPassage(finding.Part?.Excerpt ?? "", [(0, finding.Part?.Excerpt.Length ?? 0)], [finding.Kind])
         {
             Title = response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
-            Link = response.State == ResponseState.Drafting && finding.Section is { } section ? SectionIn(it, id, section) : null,
+            Link = finding.Section is { } section && response.WritableSections.Contains(section)
+                ? SectionIn(it, id, section) : null,
         });
         var fields = it.Form.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
             .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));

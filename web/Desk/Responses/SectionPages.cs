@@ -159,7 +159,7 @@ internal sealed class SectionPages(
                 ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(it.At) : null;
         }
 
-        var writing = it.At.MayEdit && response.Value.State == ResponseState.Drafting
+        var writing = response.Value.WritableSections.Contains(number)
             ? await grains.SectionWriters(id, number).Come(it.Organisation, it.By.Key, cancellation) : [];
         var waiting = it.At.MayEdit ? (await consultation.WaitingFor(it.By, it.Organisation, cancellation)).Value : null;
         var findings = response.Value.OpenFindings > 0 ? (await consultation.Findings(it.By, false, 0, Most, cancellation)).Value : [];

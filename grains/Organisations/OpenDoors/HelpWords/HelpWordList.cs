@@ -31,11 +31,20 @@ internal sealed record HelpWordList
     /// <param name="hash">Its hash.</param>
     /// <param name="now">The current time.</param>
     public Decision<HelpWordsEvent> Write(
-        Caller by, bool editsForCentre, ImmutableArray<HelpEntry> entries, string hash, DateTimeOffset now) =>
-        !(by.IsOperator || editsForCentre) ? HelpWordRefusals.NotAnEditor
-        : entries.Any(it => !it.LeadsTo.All(LeadsSomewhere)) ? HelpWordRefusals.Target
-        : hash == Hash ? Decision.AlreadySo
-        : new HelpWordsWritten(hash, now);
+        Caller by, bool editsForCentre, ImmutableArray<HelpEntry> entries, string hash, DateTimeOffset now)
+    {
+        if (!by.IsOperator && !editsForCentre)
+        {
+            return HelpWordRefusals.NotAnEditor;
+        }
+
+        if (!entries.SelectMany(it => it.LeadsTo).All(LeadsSomewhere))
+        {
+            return HelpWordRefusals.Target;
+        }
+
+        return hash == Hash ? Decision.AlreadySo : new HelpWordsWritten(hash, now);
+    }
 
     /// <summary>True for a number that can be dialled, and an address that is no code.</summary>
     private static bool LeadsSomewhere(HelpTarget it) => it.Kind switch
@@ -53,7 +62,7 @@ internal sealed record HelpWordList
 internal static class HelpWordRefusals
 {
     public static Refusal NotAnEditor { get; } = new(
-        RefusalKind.Forbidden, "help.not_editor", "Only editors of the centres and operators can change the help words. Use a key with the role editor or leader.");
+        RefusalKind.Forbidden, "help.not_editor", "Only editors of the centres and operators can change the help words. Ask an editor or leader of a centre.");
     public static Refusal Target { get; } = new(
         RefusalKind.Invalid, "help.target",
         "A telephone number has digits and blanks. A page is a path of the site that begins with `/`, or a complete URL with https.");

@@ -83,7 +83,7 @@ public class FinishingByTheLead
         Assert.Equal("yes", Correct(Person(Kbt), finding));
 
         string Correct(Caller by, params FindingId[] confirmed) =>
-            Word(asked.Response.Write(by, 1, written, closedRefusal: null, confirmed: confirmed));
+            Word(asked.Response.Write(by, 1, written, cannotWork: null, confirmed: confirmed));
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
@@ -111,7 +111,7 @@ public class FinishingByTheLead
         var resumed = asked.After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
-            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, closedRefusal: null, Noon));
+            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));
 
         Assert.Equal(isSigned, resumed.Response.Signatures.Any());
     }
@@ -126,7 +126,7 @@ public class FinishingByTheLead
         var resumed = (asked with { Response = texts }).Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
-            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, closedRefusal: null, Noon));
+            .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));
 
         Assert.Empty(resumed.Response.Signatures);
     }

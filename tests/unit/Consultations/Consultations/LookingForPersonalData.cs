@@ -139,7 +139,7 @@ public class LookingForPersonalData
     }
 
     private static Decision<ConsultationEvent> Advance(Consultation state, Caller by, LockingStep step, params FindingId[] confirmed) =>
-        state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, closedRefusal: null, Noon);
+        state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, cannotWork: null, Noon);
 
     private static Consultation Sign(Consultation begun) => begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
 }
