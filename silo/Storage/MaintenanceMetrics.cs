@@ -29,7 +29,7 @@ internal sealed class MaintenanceMetrics : IDisposable
             "{flag}", "1 if there is no backup, and the operator has not declared that they are made elsewhere.");
         _meter.CreateObservableGauge(
             "network.backup.shortfall", () => BackupShortfall,
-            "By", "The room that the disk with the backups lacked for those to come, at the last backup.");
+            "By", "The disk space that was missing for future backups when the last backup ran.");
         _meter.CreateObservableGauge<int>(
             "network.disk.full", () => Flag(DiskStatus().State == DiskState.Full), "{flag}", "1 if there is no room to write.");
         _meter.CreateObservableGauge<int>(

@@ -11,7 +11,8 @@ internal static class ActivityApiRules
         anything else that the update shows, such as the activity's title, summary or tags. The update of a cancelled
         activity stays in the feeds, with `Avlyst: ` (cancelled) before the title. `listed: false` withdraws the update,
         and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
-        that withdrew its consent is not added again. Topics, tags and networks that were added to the update stay. A
+        that withdrew its consent is added again only if it joins the activity anew.
+        Topics, tags and networks that were added to the update stay. A
         member's announcement is withdrawn when it loses its last network.
 
         No announcement is published for an activity that is unlisted or over, or if the key's scopes lack

@@ -28,8 +28,7 @@ internal static class ChangeApiRules
 
     public static ApiRule Parts => new([ChangeOperations.ListExportParts], """
         `leftOut` lists public data that is not included, with URLs. Exported activities have no numbers of
-        participants, because these change without an entry in the change log
-        ([why](/docs/manual/design/feeds#exports)).
+        participants, because these change without an entry in the change log.
 
         You can read the parts in any order, in parallel and more than once. A part omits data that was withdrawn after
         the export began, and always has the current opening hours and texts of offerings. Its hash can therefore differ

@@ -69,7 +69,7 @@ internal sealed record StartOptions
     /// <summary>Prints links that sign in at the desk, once, within a day: the demo's leader and the operator. deploy/run.sh sets it.</summary>
     public bool SignInLink { get; init; }
 
-    /// <summary>Only for the first start after an older copy of the database was restored: followers of changes have to resync.</summary>
+    /// <summary>Only for the first start after an older copy of the database was restored: clients of the change log must then read everything again.</summary>
     public bool Restored { get; init; }
 
     /// <summary>
@@ -94,7 +94,7 @@ internal sealed record StartOptions
 
     /// <summary>
     /// The number of backups to keep. --backup-to is then the folder of all of them: each gets a folder named by its time, and the oldest are deleted.
-    /// 0: it is a new folder, and nothing is deleted.
+    /// With 0, --backup-to names a new folder, and nothing is deleted.
     /// </summary>
     [Range(0, 10000)]
     public int KeepBackups { get; init; }
@@ -190,7 +190,7 @@ internal sealed record StartOptions
     public bool Offline { get; init; }
 
     /// <summary>
-    /// A place to try. Every page says so, search engines leave it out, no e-mail is sent, and no servers are called except on this machine.
+    /// Runs a practice installation. Every page says so, search engines leave it out, no e-mail is sent, and no servers are called except on this machine.
     /// It uses the folder ./sandbox and port 8081. The switch ignores the data, database, secrets, cluster and addresses in the environment and the
     /// settings; the variable ignores those in the settings.
     /// </summary>

@@ -30,10 +30,10 @@ public sealed partial record RepeatedStep(string What, string Item, string Detai
 /// <summary>The types of tasks after a restore. The values are public and never change.</summary>
 public static class RestoreTaskTypes
 {
-    /// <summary>Enter again what was changed in the lost period.</summary>
+    /// <summary>Enter again the changes that a restore from a backup has lost.</summary>
     public const string Check = "restore.check";
 
-    /// <summary>Write the fields again that were emptied.</summary>
+    /// <summary>Fill in the fields that a restore has emptied.</summary>
     public const string Texts = "restore.texts";
 
     /// <summary>Ask participants for contact details that were removed, or give them a new link.</summary>

@@ -110,7 +110,7 @@ public static class WaitingTypes
     /// <summary>Read the draft of a joint text while it takes comments.</summary>
     public const string Reading = "response.reading";
 
-    /// <summary>Finish or abandon a joint text that no date ends, although not all have answered in time.</summary>
+    /// <summary>Finish or abandon a joint text that does not end automatically, and still lacks some answers.</summary>
     public const string Finishing = "response.finishing";
 
     /// <summary>Write an empty section of a joint response.</summary>
@@ -125,19 +125,19 @@ public static class WaitingTypes
     /// <summary>Read a joint text to which the organisation was added.</summary>
     public const string Joined = "response.joined";
 
-    /// <summary>See that the work on an abandoned joint text goes on.</summary>
+    /// <summary>Note that the work on an abandoned joint text goes on.</summary>
     public const string Resumed = "response.resumed";
 
-    /// <summary>See that a joint text was sent, or that an op-ed is printed.</summary>
+    /// <summary>Note that a joint text was sent, or that an op-ed is printed.</summary>
     public const string Sent = "response.sent";
 
-    /// <summary>See that a joint text was given up.</summary>
+    /// <summary>Note that a joint text was given up.</summary>
     public const string GivenUp = "response.given_up";
 
     /// <summary>See the new time of an oral hearing.</summary>
     public const string HearingMoved = "response.hearing_moved";
 
-    /// <summary>See that the issuer has cancelled a hearing.</summary>
+    /// <summary>Note that the issuer has cancelled a hearing.</summary>
     public const string HearingCancelled = "response.hearing_cancelled";
 
     /// <summary>Respond to amendments or comments by others on a joint response.</summary>
@@ -200,7 +200,7 @@ public static class WaitingTypes
     /// <summary>Say where coming activities and offerings are, and who may come.</summary>
     public const string Unclear = "agenda.unclear";
 
-    /// <summary>Settle whether something takes place, about which people are asked to ring first.</summary>
+    /// <summary>Say whether an activity or offering takes place, because the site asks visitors to ring first.</summary>
     public const string RingFirst = "agenda.ring_first";
 
     /// <summary>Agree or say no to being named as a partner of an activity.</summary>
@@ -209,7 +209,7 @@ public static class WaitingTypes
     /// <summary>Agree or say no to another organisation's activity or offering in the centre's house.</summary>
     public const string NamedHost = "agenda.named_host";
 
-    /// <summary>See that another organisation's item in the centre's house is off, or has moved elsewhere.</summary>
+    /// <summary>Note that another organisation's item in the centre's house is off, or has moved elsewhere.</summary>
     public const string HouseNotNeeded = "agenda.house_not_needed";
 
     /// <summary>Publish or delete an imported item.</summary>
