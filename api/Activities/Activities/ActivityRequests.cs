@@ -12,7 +12,7 @@ using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Api.Activities;
 
-/// <summary>A partner organisation of an activity. Unlike an organiser, it is not asked for consent.</summary>
+/// <summary>A partner organisation of an activity. Unlike an organiser, it can be named before it agrees.</summary>
 internal sealed record PartnerRecord
 {
     public required OrganisationId Id { get; init; }

@@ -48,7 +48,8 @@ internal static class ConsultationApiRules
 
     public static ApiRule NormalForm => new([ConsultationOperations.PutSection, ConsultationOperations.GetSection], """
         The server normalises texts: it converts them to Unicode NFC, turns line endings into line feeds, and removes
-        white space at the ends of lines. `hash` is the SHA-256 of the title, two line feeds and the text, in UTF-8.
+        white space at the ends of lines, except Markdown's two spaces for a line break.
+        `hash` is the SHA-256 of the title, two line feeds and the text, in UTF-8.
         """);
 
     public static ApiRule Order => new([ConsultationOperations.MoveSection, ConsultationOperations.DeleteSection], """

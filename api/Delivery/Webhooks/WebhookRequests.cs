@@ -204,7 +204,7 @@ internal sealed class WebhookRequests : IExamples
                             ["410"] = new OpenApiResponse { Description = "Gone. The server disables the webhook." },
                             ["429"] = new OpenApiResponse { Description = "Rate limited. The server retries, not before Retry-After." },
                             ["default"] =
-                                new OpenApiResponse { Description = "Failed. The server retries ten times in three days. It does not follow redirects." },
+                                new OpenApiResponse { Description = "Failed. The server makes ten attempts in three days. It does not follow redirects." },
                         },
                     },
                 },

@@ -24,8 +24,8 @@ namespace NetworkBackend.Api.Audit;
 /// <param name="Organisation">The organisation for which they acted; null for operators.</param>
 /// <param name="Role">The role in which they acted.</param>
 /// <param name="Sentence">A description in English, with ids and without names.</param>
-/// <param name="Data">The event's content. Its fields depend on the type: ids, hashes of texts, public profiles, labels of keys, but no texts and no data about
-/// people.</param>
+/// <param name="Data">The event's content. Its fields depend on the type: ids, hashes of texts, public profiles, labels of keys,
+/// descriptions of activities and titles of sections.</param>
 internal sealed record AuditResponse(
     long Position, DateTimeOffset At, string Type, string Stream, PersonId? Person, OrganisationId? Organisation, string Role, string Sentence,
     JsonElement Data)
