@@ -38,7 +38,7 @@ public sealed record SiloSettings
     /// <summary>True to create a link that signs the operator in at the desk.</summary>
     public bool SignInLink { get; init; }
 
-    /// <summary>True if an older copy of the database was restored. A new epoch begins, and clients of the change log must then read everything again.</summary>
+    /// <summary>True if an older copy of the database was restored. A new epoch begins, and followers of changes have to resync.</summary>
     public bool Restored { get; init; }
 
     /// <summary>The settings of a cluster; null for a single process.</summary>
