@@ -26,8 +26,7 @@ public class TheOperatorsCommands
     [Fact]
     public void drop_removals_only_for_releases_that_cannot_read_them()
     {
-        var general = Lines("docs/operate/upgrade.md").TakeWhile(it => it != "### Rollback to a release before 0.6.0")
-            .Concat(Lines("docs/operate/scripts.md"));
+        var general = Lines("docs/operate/upgrade.md").Concat(Lines("docs/operate/scripts.md"));
 
         Assert.DoesNotContain(general, it => it.Contains($"/ {LoggedRemoval.Kind} /d", StringComparison.Ordinal));
     }
