@@ -21,8 +21,7 @@ internal static partial class UserText
     /// <summary>Converts a typed text to Markdown with the same meaning.</summary>
     public static string AsMarkdown(string text)
     {
-        // Imports of earlier releases escaped it.
-        var read = PastedHtml.WithoutUnread(OlderCharacters.Replaced(text)).Replace(@"\www.", "www.", StringComparison.Ordinal);
+        var read = PastedHtml.WithoutUnread(OlderCharacters.Replaced(text));
         return LineNormalizer.AsMarkdown(
             Telephone().Replace(read,
                 it => $"]({it.Groups["scheme"].Value}{string.Concat(it.Groups["number"].Value.Where(letter => letter == '+' || char.IsAsciiDigit(letter)))})"));
@@ -62,6 +61,7 @@ internal static partial class UserText
             pipeline.InlineParsers.Find<AutolinkInlineParser>()!.Options.EnableHtmlParsing = false;
             pipeline.InlineParsers.InsertBefore<AutolinkInlineParser>(new PastedTag());
             pipeline.InlineParsers.InsertBefore<EmphasisInlineParser>(new LiteralMarksParser());
+            pipeline.InlineParsers.InsertBefore<EscapeInlineParser>(new EscapedAddressParser());
         }
 
         public void Setup(MarkdownPipeline pipeline, IMarkdownRenderer renderer)

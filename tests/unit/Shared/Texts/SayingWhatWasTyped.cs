@@ -80,6 +80,27 @@ public class SayingWhatWasTyped
             "Dette er en lang linje som er brukket av et e-postprogram ved en fast bredde på\nomtrent sytti tegn, og som derfor går videre på neste linje uten at noen har ment\ndet slik."),
         StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData(@"`\\www.example.org\felles`", @"<p><code>\\www.example.org\felles</code></p>")]
+    [InlineData(@"`C:\www.gammel`", @"<p><code>C:\www.gammel</code></p>")]
+    [InlineData("```\n\\\\www.example.org\n```", @"<pre><code>\\www.example.org</code></pre>")]
+    [InlineData("> ```\n> \\www.example.org\n> ```", @"<blockquote><pre><code>\www.example.org</code></pre></blockquote>")]
+    [InlineData("- `\\www.example.org`\n- to", @"<ul><li><code>\www.example.org</code></li><li>to</li></ul>")]
+    public void code_keeps_a_backslash_before_www(string typed, string html) => Shows(typed, html);
+
+    [Theory]
+    [InlineData(@"\www.example.org", "<p>{0}</p>")]
+    [InlineData(@"Se \www.example.org, eller ring.", "<p>Se {0}, eller ring.</p>")]
+    [InlineData(@"Se (\www.example.org).", "<p>Se ({0}).</p>")]
+    [InlineData(@"**\www.example.org**", "<p><strong>{0}</strong></p>")]
+    [InlineData(@"[\www.example.org](<https://www.example.org>)", "<p>{0}</p>")]
+    public void an_address_that_an_earlier_import_escaped_is_a_link(string stored, string html)
+    {
+        const string Link = """<a href="https://www.example.org/" rel="nofollow noopener">www.example.org</a>""";
+
+        Shows(stored, html.Replace("{0}", Link, StringComparison.Ordinal));
+    }
+
     private static void Shows(string typed, string html) => Assert.Equal(html, HtmlSanitizer.OfMarkdown(typed).Replace("\n", "", StringComparison.Ordinal));
 
     private static IEnumerable<(string Path, string Shown)> Paths(string typed)
