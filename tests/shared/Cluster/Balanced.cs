@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
+using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -12,7 +13,7 @@ internal sealed class Balanced : DelegatingHandler
 {
     private const int MostAsked = 30;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
-    private readonly HttpClient _looking = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(1) };
+    private readonly HttpClient _looking = new(new ConnectionErrorHandler()) { Timeout = TimeSpan.FromSeconds(1) };
     private readonly CancellationTokenSource _over = new();
     private readonly Task _looks;
     private readonly int _number;
@@ -20,7 +21,7 @@ internal sealed class Balanced : DelegatingHandler
     private int _next;
 
     public Balanced(ImmutableArray<int> gateways)
-        : base(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+        : base(new ConnectionErrorHandler())
     {
         (_ready, _number) = (gateways, gateways.Length);
         _looks = Task.WhenAll(gateways.Select(Look));

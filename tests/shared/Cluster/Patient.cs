@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Net;
 using System.Text.RegularExpressions;
+using NetworkBackend.Tests.Start;
 
 namespace NetworkBackend.Tests.Cluster;
 
@@ -10,7 +11,7 @@ namespace NetworkBackend.Tests.Cluster;
 /// and neither is that the first of them still runs.
 /// </summary>
 internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outages)
-    : DelegatingHandler(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    : DelegatingHandler(new ConnectionErrorHandler())
 {
     private const string IdempotencyKey = "Idempotency-Key";
     private const string StillRuns = "idempotency.in_progress";

@@ -156,7 +156,7 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// <summary>A client with a key, or as the public.</summary>
     public HttpClient With(string? key)
     {
-        HttpClient client = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false }) { BaseAddress = Address, Timeout = patience };
+        HttpClient client = new(new ConnectionErrorHandler()) { BaseAddress = Address, Timeout = patience };
         client.DefaultRequestHeaders.Authorization = key is null ? null : new AuthenticationHeaderValue("Bearer", key);
         return client;
     }
