@@ -9,7 +9,7 @@ internal sealed record ReleasedField(string Operation, string Method, string Nam
     public static IEnumerable<ReleasedField> All(string method) =>
         Directory.GetFiles(
             Path.Combine(Repository.Root, "tests", "Releases"), "openapi.json", SearchOption.AllDirectories)
-            .OrderDescending(StringComparer.Ordinal)
+            .OrderByDescending(file => Version.Parse(Directory.GetParent(file)!.Name))
             .SelectMany(file => In(JsonNode.Parse(File.ReadAllBytes(file))!, method))
             .DistinctBy(it => (it.Operation, it.Name));
 
