@@ -18,7 +18,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         var seed = Environment.TickCount;
         output.WriteLine($"seed {seed}, {Writers} writers, {Writers * EventsEach} events");
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var processes = await Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Open(database)));
+        var processes = await OpenSeveral(database, Writers);
 
         var writing = Task.WhenAll(processes.Select((process, writer) => Write(process, writer, new Random(seed + writer))));
         var seen = await Follow(processes[0], Writers * EventsEach, writing);
@@ -32,7 +32,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     public async Task never_become_visible_out_of_order_in_a_file_with_several_processes()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        var processes = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Open(database)));
+        var processes = await OpenSeveral(database, 8);
 
         var writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(async writer =>
         {

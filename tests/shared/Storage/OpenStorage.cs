@@ -46,6 +46,21 @@ internal sealed class OpenStorage : IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// Opens several storages on one database, one after another. They share a data folder, where concurrent starts
+    /// would write the same files. A real server prevents that by locking its folder.
+    /// </summary>
+    public static async Task<OpenStorage[]> OpenSeveral(FreshDatabase database, int count)
+    {
+        var storages = new OpenStorage[count];
+        for (var index = 0; index < count; index++)
+        {
+            storages[index] = await Open(database);
+        }
+
+        return storages;
+    }
+
     /// <summary>A database alone, neither prepared nor looked at.</summary>
     public static IDatabase Reach(StorageOptions options) => options.Database is null
         ? new SqliteDatabase(options, NullLogger<SqliteDatabase>.Instance)

@@ -28,7 +28,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         var seed = Environment.TickCount & 0xffff;
         output.WriteLine($"seed {seed}");
         await using var database = await Databases.Fresh(kind);
-        var processes = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Open(database)));
+        var processes = await OpenSeveral(database, 8);
         await using var bystander = await Bystander.Stand(database);
 
         var writing = Task.WhenAll(
