@@ -80,6 +80,9 @@ internal static class JointTextApiRules
         deadline, the consultation closes and the parties' tasks end. Verdicts, corrections and the submission remain
         possible afterwards. Comments and amendments go on while the response is `signing` or `ready`.
 
+        An op-ed has no reminders, and does not close at its deadline. For an oral hearing, the reminders and the
+        closing follow the dates that are described under `POST /v1/consultations`.
+
         The request opens the consultation, and asks the parties at once, so the response is `signing`. It is saved as
         `drafting` instead, and asks nobody, if it has no text, has findings of personal data (`openFindings`), or names
         another centre than yours as the lead. The parties can already read such a draft. The lead asks with
