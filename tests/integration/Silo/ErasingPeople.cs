@@ -14,7 +14,7 @@ public sealed class ErasingPeople
 {
     private static readonly PersonId person = new("per-aaaaaaaaaaaa");
     private static readonly OrganisationId kbt = new("kbt");
-    private static readonly PersonDetails details = new("Kari Nordmann", "kari@senteret.example");
+    private static readonly PersonDetails details = new("Karianne Nordmann", "karianne@senteret.example");
     private static readonly string digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{details.Name} {details.Email}")));
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -34,5 +34,6 @@ public sealed class ErasingPeople
     }
 
     /// <summary>The tables that say who it is, or have a digest that could be compared with who it might be.</summary>
-    private static Task<IReadOnlyList<string>> Traces(SiloHost silo) => EveryTable.With(silo.Get<IDatabase>(), "Kari", "Nordmann", "senteret.example", digest);
+    private static Task<IReadOnlyList<string>> Traces(SiloHost silo) =>
+        EveryTable.With(silo.Get<IDatabase>(), "Karianne", "Nordmann", "senteret.example", digest);
 }

@@ -33,20 +33,20 @@ public class KeepingWordsOut
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, centre)).StatusCode);
         }
 
-        var person = await Json(await server.Operator.PostAsJsonAsync("/v1/persons", new { name = "Xyzname Canary", email = "xyzmail@canary.example" }));
+        var person = await Json(await server.Operator.PostAsJsonAsync("/v1/persons", new { name = "Canary Canary", email = "canary@canary.example" }));
         var personId = person.GetProperty("id").GetString();
         await Json(await server.Operator.PutAsJsonAsync($"/v1/centres/kbt/staff/{personId}", new { role = "editor" }));
         var kbtKey = (await Json(
-            await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "Xyzlabel", organisation = "kbt", role = "editor", person = personId })))
+            await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "Canarylabel", organisation = "kbt", role = "editor", person = personId })))
                 .GetProperty("key").GetString()!;
         using var kbt = server.With(kbtKey);
-        kbt.DefaultRequestHeaders.Add("Idempotency-Key", "xyzrepeat");
+        kbt.DefaultRequestHeaders.Add("Idempotency-Key", "canaryrepeat");
         var draft = await kbt.PostAsJsonAsync("/v1/updates", new
         {
             owner = "kbt",
-            texts = new[] { new { language = "nb", title = "Xyztitle", body = "Xyzbody som ingen skal finne." } },
+            texts = new[] { new { language = "nb", title = "Canarytitle", body = "Canarybody som ingen skal finne." } },
             inviteCentres = new[] { "sagatun" },
-            tags = new[] { "xyztag" },
+            tags = new[] { "canarytag" },
         });
         Assert.Equal(HttpStatusCode.Created, draft.StatusCode);
         var update = (await Json(draft)).GetProperty("id").GetString()!;
@@ -54,19 +54,20 @@ public class KeepingWordsOut
         Assert.Equal(HttpStatusCode.OK, published.StatusCode);
         await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/consents/sagatun", new { answer = "accept" }, published.Headers.ETag!.ToString());
         var revised = await Send(
-            kbt, HttpMethod.Patch, $"/v1/updates/{update}", new { texts = new[] { new { language = "nb", title = "Xyztitle to", body = "Xyzagain." } } },
+            kbt, HttpMethod.Patch, $"/v1/updates/{update}",
+            new { texts = new[] { new { language = "nb", title = "Canarytitle to", body = "Canaryagain." } } },
             published.Headers.ETag!.ToString());
         Assert.Equal(HttpStatusCode.OK, revised.StatusCode);
-        await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/withdraw", new { reason = "Xyzreason" }, revised.Headers.ETag!.ToString());
+        await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/withdraw", new { reason = "Canaryreason" }, revised.Headers.ETag!.ToString());
 
         // What is refused, misshapen or not there at all.
-        await server.Client.GetAsync("/v1/updates?tag=xyzquery&owner=xyzowner");
-        await server.Client.GetAsync("/v1/feeds/joint?cursor=xyzcursor");
-        await kbt.PostAsync("/v1/updates", new StringContent("{ \"owner\": \"Xyzmalformed", Encoding.UTF8, "application/json"));
-        await kbt.PostAsJsonAsync("/v1/updates", new { owner = "kbt", xyzmember = "Xyzvalue" });
-        using var stranger = server.With("rbs_somebody1_xyzsecret");
+        await server.Client.GetAsync("/v1/updates?tag=canaryquery&owner=canaryowner");
+        await server.Client.GetAsync("/v1/feeds/joint?cursor=canarycursor");
+        await kbt.PostAsync("/v1/updates", new StringContent("{ \"owner\": \"Canarymalformed", Encoding.UTF8, "application/json"));
+        await kbt.PostAsJsonAsync("/v1/updates", new { owner = "kbt", canarymember = "Canaryvalue" });
+        using var stranger = server.With("rbs_somebody1_canarysecret");
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync("/v1/keys")).StatusCode);
-        return (update, ["xyz", "canary", kbtKey, server.OperatorKey, kbtKey.Split('_')[^1], server.OperatorKey.Split('_')[^1]]);
+        return (update, ["canary", kbtKey, server.OperatorKey, kbtKey.Split('_')[^1], server.OperatorKey.Split('_')[^1]]);
     }
 
     private static async Task<HttpResponseMessage> Send(HttpClient client, HttpMethod method, string path, object body, string tag)
