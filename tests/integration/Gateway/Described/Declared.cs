@@ -28,8 +28,8 @@ internal static partial class Declared
 
     /// <summary>Problems of the gateway, refusals, and what storage says.</summary>
     [GeneratedRegex("""
-        (new\(\s*(?<status>[45][0-9]{2}),\s+|RefusalKind\.(?<kind>[A-Za-z]+),\s+|new\((?="storage\.))"(?<code>[a-z]+\.[a-z_]+)",\s+
-        (string\.Create\(CultureInfo\.InvariantCulture,\s+)?\$?"(?<text>[^"]+)"(\s+\+\s\$?"(?<text>[^"]+)")*
+        (new\(\s*(?<status>[45][0-9]{2}),\s+|RefusalKind\.(?<kind>[A-Za-z]+),\s+|new\(\s*(?="storage\.))"(?<code>[a-z]+\.[a-z_]+)",\s+
+        (string\.Create\(\s*CultureInfo\.InvariantCulture,\s+)?\$?"(?<text>[^"]+)"(\s+\+\s+\$?"(?<text>[^"]+)")*
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Error();
 

@@ -42,10 +42,8 @@ public partial class FollowingChanges(RunningGateway gateway)
             from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, "grains"), "*.cs", SearchOption.AllDirectories)
             let text = File.ReadAllText(file)
             where text.Contains("PublicChanges.Of(", StringComparison.Ordinal)
-            from line in text.Split('\n')
-            where line.Contains("PublicChanges.Of(", StringComparison.Ordinal) || line.Contains("=> \"", StringComparison.Ordinal)
-                || line.Contains("=> Changes(it, \"", StringComparison.Ordinal)
-            from Match type in TypeName().Matches(line)
+            from Match place in PlaceOfAType().Matches(text)
+            from Match type in TypeName().Matches(place.Value)
             select type.Groups[1].Value;
         Assert.Equal(told.Distinct().Order(StringComparer.Ordinal), ChangeTypes.Known);
     }
@@ -56,6 +54,10 @@ public partial class FollowingChanges(RunningGateway gateway)
         var old = Cursor.Write(Page.List("/v1/changes", ""), "-7 1");
         (await gateway.Public.Get($"/v1/changes?after={old}")).IsProblem(410, "changes.resync");
     }
+
+    /// <summary>The first argument of <c>PublicChanges.Of</c>, or a switch arm that gives or passes on a text.</summary>
+    [GeneratedRegex(@"PublicChanges\.Of\([^,]+|=>\s+(Changes\(\s*\w+,\s+)?""[^""]+""")]
+    private static partial Regex PlaceOfAType();
 
     [GeneratedRegex("\"([a-z]+\\.[a-z_]+)\"")]
     private static partial Regex TypeName();

@@ -70,6 +70,6 @@ public partial class DyingAtANamedPlace
         group match by match.Groups[1].Value into places
         select places.Key;
 
-    [GeneratedRegex("FailurePoint\\.Reach\\(\"([^\"]+)\"")]
+    [GeneratedRegex("FailurePoint\\s*\\.Reach\\(\\s*\"([^\"]+)\"")]
     private static partial Regex Reach();
 }

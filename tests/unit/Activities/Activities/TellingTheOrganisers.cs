@@ -73,7 +73,7 @@ public partial class TellingTheOrganisers
         return string.Join("; ", told.GroupBy(one => one.Type).Select(of => $"{of.Key}: {string.Join(' ', of.Select(one => one.Centre))}"));
     }
 
-    [GeneratedRegex("Notify\\(\"([a-z._]+)\"")]
+    [GeneratedRegex("Notify\\(\\s*\"([a-z._]+)\"")]
     private static partial Regex ATell();
 
     private sealed record Row(string Step, Activity Before, Func<Activity, Decision<ActivityEvent>> Decide, string Tells);

@@ -130,7 +130,7 @@ public partial class TellingTheCentres
     private static Decision<ConsultationEvent> Dissent(Consultation it) =>
         it.Judge(it.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) }, Called);
 
-    [GeneratedRegex("Notify\\(\"([a-z._]+)\"")]
+    [GeneratedRegex("Notify\\(\\s*\"([a-z._]+)\"")]
     private static partial Regex ATell();
 
     private sealed record Row(string Step, Consultation Before, Func<Consultation, Decision<ConsultationEvent>> Decide, string Tells);
