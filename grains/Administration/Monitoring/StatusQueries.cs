@@ -9,13 +9,6 @@ using Orleans.Concurrency;
 
 namespace NetworkBackend.Monitoring;
 
-/// <summary>The refusals for the status. Their codes are public and never change.</summary>
-internal static class StatusRefusals
-{
-    public static Refusal NotAnOperator { get; } = new(
-        RefusalKind.Forbidden, "status.not_operator", "Only operators can see the state of the installation. Use an operator's key.");
-}
-
 /// <summary>
 /// It runs on the silo that got the call, and needs neither the grain directory nor the database to start. Reentrant, so that nobody waits behind another
 /// call's time limit; it has no state.

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json.Serialization;
-using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
-using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Requests;
 
@@ -27,43 +22,4 @@ internal sealed record DataErased(int Registrations) : RequestEvent;
 internal sealed record RequestLog
 {
     public static RequestLog Empty { get; } = new();
-}
-
-internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, RequestEvent>
-{
-    public string Name => "request";
-
-    public char Prefix => 'r';
-
-    public RequestLog Empty => RequestLog.Empty;
-
-    public ImmutableArray<string> Tables => [];
-
-    public int SnapshotForm => 1;
-
-    public RequestLog With(RequestLog state, RequestEvent change) => state;
-
-    public ImmutableArray<Statement> Rows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
-
-    public string Act(string id, RequestEvent change) => change switch
-    {
-        PeopleSearched it => string.Create(CultureInfo.InvariantCulture, $"searched for somebody who asked what is stored about them, and found {it.Found}"),
-        DataShown it => string.Create(CultureInfo.InvariantCulture, $"read everything about somebody with {it.Registrations} registrations"),
-        DataErased it => string.Create(CultureInfo.InvariantCulture, $"erased everything about somebody with {it.Registrations} registrations"),
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
-
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<RequestLog, RequestEvent> happened) =>
-        OrganisationId.TryFrom(happened.Id, out var organisation) ? [organisation] : [];
-}
-
-/// <summary>The refusals for these requests. Their codes are public and never change.</summary>
-internal static class RequestRefusals
-{
-    public static Refusal NotALeader { get; } = new(
-        RefusalKind.Forbidden, "request.not_leader",
-        "Leaders can search the participants and colleagues of their own organisation, and operators everybody. Sign in with one of these roles.");
-
-    public static Refusal LastLeader { get; } = new(
-        RefusalKind.Conflict, "request.last_leader", "This is the organisation's only leader. Give somebody else that role first.");
 }

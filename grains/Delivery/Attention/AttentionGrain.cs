@@ -117,10 +117,3 @@ internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, Ma
     public static Statement Forget(PersonId person, OrganisationId organisation) =>
         Statement.Of($"DELETE FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}") with { Erases = true };
 }
-
-/// <summary>The refusals for e-mail settings. Their codes are public and never change.</summary>
-internal static class AttentionRefusals
-{
-    public static Refusal NoAddress { get; } = new(
-        RefusalKind.Invalid, "mail.no_address", "Give one e-mail address for notifications, for example kari@senteret.example.");
-}

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Sources;
 using NetworkBackend.Updates;
@@ -71,13 +70,4 @@ internal sealed record CentreIntake
         MergeDismissed it => this with { Proposed = Proposed.Remove(it.Pair), Dismissed = Dismissed.Add(it.Pair) },
         _ => this,
     };
-}
-
-/// <summary>The refusals for merge proposals. Their codes are public and never change.</summary>
-internal static class IntakeRefusals
-{
-    public static Refusal NotFound { get; } = new(
-        RefusalKind.NotFound, "proposal.not_found", "There is no such merge proposal. `/v1/centres/{id}/merge-proposals` lists the open ones.");
-    public static Refusal NotYours { get; } = new(
-        RefusalKind.Forbidden, "proposal.not_yours", "Only the centre's own staff can see its merge proposals. Use a key of that centre.");
 }

@@ -1,14 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using NetworkBackend.Callers;
-using NetworkBackend.Changes;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Members;
-using NetworkBackend.Outcomes;
 using NetworkBackend.Pictures;
-using NetworkBackend.Search;
 using NetworkBackend.Shared.Journals;
-using NetworkBackend.Shared.Search;
 
 namespace NetworkBackend.Centres;
 
@@ -128,109 +124,4 @@ internal sealed record Centre
 
     private static bool IsWebAddress(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var uri) && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
-}
-
-/// <summary>The refusals for centres. Their codes are public and never change.</summary>
-internal static class CentreRefusals
-{
-    public static Refusal NotFound { get; } = new(
-        RefusalKind.NotFound, "centre.not_found", "No centre has this id. `/v1/centres` lists the centres. Operators create new ones.");
-    public static Refusal NotTheOperator { get; } = new(
-        RefusalKind.Forbidden, "centre.not_operator", "No centre has this id, and only operators can create centres. Check the spelling, or ask an operator.");
-    public static Refusal NotAnEditor { get; } = new(
-        RefusalKind.Forbidden, "centre.not_leader",
-        "Only the centre's editors, its leaders and operators can change its profile. Use a key with the role editor or leader for that centre.");
-    public static Refusal NoName { get; } = new(RefusalKind.Invalid, "centre.no_name", "Give the centre a name.");
-    public static Refusal SiteNotAnAddress { get; } = new(
-        RefusalKind.Invalid, "centre.site", "Give the complete URL of the centre's website, with http or https, or leave it out.");
-    public static Refusal NoSuchPicture { get; } = new(
-        RefusalKind.Invalid, "centre.no_such_picture", "The centre has no picture with this id. Upload it with `POST /v1/pictures` for that centre.");
-    public static Refusal NoSeats { get; } = new(
-        RefusalKind.Invalid, "centre.board_seats", "A board has at least one seat. Leave `seats` out if the number is unknown.");
-    public static Refusal OperatorsClose { get; } = new(
-        RefusalKind.Forbidden, "centre.operators_close", "Only operators can close a centre and open it again. Ask one.");
-    public static Refusal NoSuccessor { get; } = new(
-        RefusalKind.Invalid, "centre.successor", "`successor` must be another centre that is not closed. Leave it out if there is none.");
-    public static Refusal ExpectsPeople { get; } = new(
-        RefusalKind.Conflict, "centre.expects_people",
-        "People would come to this centre in vain. First cancel its coming activities and end its offerings, then close it.");
-    public static Refusal HasSources { get; } = new(
-        RefusalKind.Conflict, "centre.has_sources", "News is still imported for this centre. First stop or remove its sources, then close it.");
-    public static Refusal NoticesOfOthers { get; } = new(
-        RefusalKind.Forbidden, "notice.not_your_centre", "Only the centre's own staff can read its notifications. Use a key of that centre.");
-    public static Refusal Closed { get; } = new(
-        RefusalKind.Conflict, "centre.closed", "This centre is closed, so it can begin nothing new. Choose another one, or ask an operator to open it again.");
-}
-
-internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEvent>
-{
-    public string Name => "centre";
-
-    public char Prefix => 'o';
-
-    public Centre Empty => Centre.None;
-
-    public ImmutableArray<string> Tables { get; } = ["organisation", "centre_row", FormerRegions.Table, "change", PictureUses.Table, SearchDocument.Table];
-
-    public ImmutableArray<string> Writing { get; } = ["centre.created", "centre.changed"];
-
-    public EventTexts Texts { get; } = EventTexts.At([.. CentreProfileFields.All.ErasablePaths("profile"), "reason"]);
-
-    public int SnapshotForm => 1;
-
-    public bool HasOutbox => true;
-
-    public string? MessageFor(Centre before, Centre after) =>
-        CentreOutbox.MessageFor(before.Profile, after.Profile) ?? CentreOutbox.MessageFor(before.Closing, after.Closing);
-
-    public Centre With(Centre state, CentreEvent change) => state.With(change);
-
-    public string Act(string id, CentreEvent change) => change switch
-    {
-        CentreCreated => $"created the centre {id}",
-        CentreChanged => $"changed the profile of the centre {id}",
-        CentreRedacted => $"erased the texts of earlier profiles of the centre {id}",
-        CentreClosed => $"closed the centre {id}",
-        CentreReopened => $"opened the centre {id} again",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
-
-    /// <summary>If the current profile is among the texts, because its correction came after the backup, the centre is called by its id.</summary>
-    public IEnumerable<CentreEvent> ErasedAgain(RepeatedErasure<Centre, CentreEvent> erased)
-    {
-        yield return new CentreRedacted(erased.Hashes, erased.Reason.Body);
-        if (erased.Now.Profile is { Name: "" } it)
-        {
-            yield return new CentreChanged(CentreProfileFields.All.Erase(it) with { Name = erased.Id, Contact = null });
-        }
-    }
-
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Centre, CentreEvent> it) => [new(it.Id)];
-
-    public ImmutableArray<Statement> Rows(AppliedEvent<Centre, CentreEvent> it) =>
-    [
-        .. it.Change is CentreCreated ? [Organisations.Take(it.Id, "centre")] : ImmutableArray<Statement>.Empty,
-        Statement.Of($"""
-            INSERT INTO centre_row (id, version, kind, region, profile, closing)
-            VALUES ({it.Id}, {it.Version}, {it.After.Profile!.Kind.Word()}, {it.After.Profile.Region}, {JournalJson.Write(it.After.Profile)},
-              {(it.After.Closing is { } closing ? JournalJson.Write(closing) : null)})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, region = excluded.region, profile = excluded.profile,
-              closing = excluded.closing
-            """),
-        .. it.Change is CentreRedacted ? ImmutableArray<Statement>.Empty
-            : [PublicChanges.Of(it.Change is CentreCreated ? "centre.created" : "centre.changed", "centre", it.Id, it.Version, it.At)],
-        .. PictureUses.Rows(Name, it.Id, PictureOf(it.Before), PictureOf(it.After)),
-        .. FormerRegions.Rows(it.Id, it.Before.Profile?.Region, it.After.Profile.Region),
-        .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
-        .. SearchDocument.Rows($"centre/o:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
-    ];
-
-    private static SearchDocument? Sheet(string id, Centre of) => of is not { Profile: { } profile, Closing: null } ? null : new()
-    {
-        Kind = ThingKind.Centre,
-        Texts = [new(null, null, profile.Name, string.Join(" · ", CentreProfileFields.All.Searched(profile, CentreProfileFields.Name)))],
-        Centres = [new(id)],
-    };
-
-    private static (PictureId?, PictureAudience) PictureOf(Centre centre) => (centre.Profile?.Picture, PictureAudience.Everybody);
 }

@@ -82,34 +82,3 @@ internal sealed record MembershipSync
         return wrong.IsEmpty ? null : refusal with { Elements = wrong };
     }
 }
-
-internal sealed class MembershipSyncDefinition : IAggregateDefinition<MembershipSync, SyncEvent>
-{
-    public string Name => "membership-sync";
-
-    public char Prefix => 's';
-
-    public MembershipSync Empty => MembershipSync.None;
-
-    public ImmutableArray<string> Tables { get; } = [];
-
-    public int SnapshotForm => 1;
-
-    public MembershipSync With(MembershipSync state, SyncEvent change) => state.With(change);
-
-    public string Act(string id, SyncEvent change)
-    {
-        var network = id.Split('/')[0];
-        return change switch
-        {
-            SyncBegun it => $"began to bring the memberships of the network {network} in line with a list of {it.Entries}",
-            SyncFinished it => $"finished bringing the memberships of the network {network} in line with a list of {it.Results.Length}",
-            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-        };
-    }
-
-    /// <summary>Empty, because the changes appear in the history of each membership.</summary>
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
-
-    public ImmutableArray<Statement> Rows(AppliedEvent<MembershipSync, SyncEvent> happened) => [];
-}

@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Members;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Requests;
+
+internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, RequestEvent>
+{
+    public string Name => "request";
+
+    public char Prefix => 'r';
+
+    public RequestLog Empty => RequestLog.Empty;
+
+    public ImmutableArray<string> Tables => [];
+
+    public int SnapshotForm => 1;
+
+    public RequestLog With(RequestLog state, RequestEvent change) => state;
+
+    public ImmutableArray<Statement> Rows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
+
+    public string Act(string id, RequestEvent change) => change switch
+    {
+        PeopleSearched it => string.Create(CultureInfo.InvariantCulture, $"searched for somebody who asked what is stored about them, and found {it.Found}"),
+        DataShown it => string.Create(CultureInfo.InvariantCulture, $"read everything about somebody with {it.Registrations} registrations"),
+        DataErased it => string.Create(CultureInfo.InvariantCulture, $"erased everything about somebody with {it.Registrations} registrations"),
+        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+    };
+
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<RequestLog, RequestEvent> happened) =>
+        OrganisationId.TryFrom(happened.Id, out var organisation) ? [organisation] : [];
+}
