@@ -8,23 +8,27 @@ internal static class HtmlAllowlist
 {
     private const string HtmlNamespace = "http://www.w3.org/1999/xhtml";
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> known = FrozenSet.Create(
         StringComparer.Ordinal,
         "a", "b", "blockquote", "br", "code", "dd", "del", "dl", "dt", "em", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "i", "ins", "li", "mark", "ol", "p",
         "pre", "s", "strong", "sub", "sup", "table", "tbody", "td", "th", "thead", "tr", "ul");
 
+    // csharpier-ignore
     /// <summary>Elements that are removed with their content. Other unknown elements are removed, but their content is kept.</summary>
     private static readonly FrozenSet<string> droppedWhole = FrozenSet.Create(
         StringComparer.Ordinal,
         "applet", "audio", "canvas", "embed", "frame", "frameset", "head", "iframe", "math", "noembed", "noframes", "noscript", "object", "plaintext", "script",
         "select", "style", "svg", "template", "textarea", "title", "video", "xmp");
 
+    // csharpier-ignore
     /// <summary>Elements that are removed, although browsers show each on lines of its own.</summary>
     private static readonly FrozenSet<string> otherBlocks = FrozenSet.Create(
         StringComparer.Ordinal,
         "address", "article", "aside", "caption", "center", "details", "dialog", "div", "fieldset", "figcaption", "figure",
         "footer", "form", "header", "hgroup", "legend", "main", "menu", "nav", "search", "section", "summary");
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> inline = FrozenSet.Create(
         StringComparer.Ordinal, "a", "b", "code", "del", "em", "i", "ins", "mark", "s", "strong", "sub", "sup");
 

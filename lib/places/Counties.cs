@@ -5,6 +5,7 @@ namespace NetworkBackend.Places;
 /// <summary>The counties of Norway, and the names that stand for some of them.</summary>
 internal static class Counties
 {
+    // csharpier-ignore
     /// <summary>Former counties and parts of the country. areas.txt has a town in each county that they stand for.</summary>
     private static readonly ImmutableArray<string> otherNames =
     [
@@ -13,6 +14,7 @@ internal static class Counties
         "Midt-Norge", "Nord-Norge", "Sørlandet", "Vestlandet", "Østlandet",
     ];
 
+    // csharpier-ignore
     /// <summary>Those of 2024, and Svalbard.</summary>
     public static ImmutableArray<string> All { get; } =
     [

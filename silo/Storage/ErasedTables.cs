@@ -40,6 +40,7 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     /// <summary>The files that may have those rows; null until a rewrite would leave the rows out.</summary>
     private ImmutableArray<TableFile>? oldFiles;
 
+    // csharpier-ignore
     /// <summary>All tables that can hold names, texts that people wrote, or digests of them, as far as they can be erased.</summary>
     public static ImmutableArray<string> All { get; } =
     [

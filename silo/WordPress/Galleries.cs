@@ -14,6 +14,7 @@ internal sealed partial class Galleries
     private static readonly string[] numberKeys =
         ["ids", "include", "image", "images", "image_id", "gallery_ids", "attachment_id"];
 
+    // csharpier-ignore
     private static readonly string[] galleryKeys =
     [
         "ids", "include", "exclude", "columns", "size", "link", "order", "orderby", "type", "itemtag", "icontag",

@@ -10,6 +10,7 @@ internal sealed class LeftBehind
 {
     private static readonly string[] order = ["post", "page"];
 
+    // csharpier-ignore
     /// <summary>Types of items with which WordPress stores its own settings.</summary>
     private static readonly string[] settings =
     [

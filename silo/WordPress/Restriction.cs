@@ -17,6 +17,7 @@ internal static partial class Restriction
         ("[s2Member-", "s2Member"),
     ];
 
+    // csharpier-ignore
     /// <summary>The words in the names of shortcodes that change only how the text within them looks.</summary>
     private static readonly FrozenSet<string> looks = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,

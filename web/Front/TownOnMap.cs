@@ -22,6 +22,7 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     private static readonly FrozenSet<string> cities = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase, "Oslo", "Bergen", "Trondheim", "Stavanger", "Kristiansand", "Bodø", "Tromsø");
 
+    // csharpier-ignore
     private static readonly FrozenDictionary<string, (int X, int Y)> known = new Dictionary<string, (int, int)>(StringComparer.OrdinalIgnoreCase)
     {
         ["Alta"] = (202, 32), ["Arendal"] = (43, 272), ["Asker"] = (68, 244), ["Bergen"] = (4, 229), ["Bodø"] = (120, 90), ["Borkenes"] = (137, 59),

@@ -9,6 +9,7 @@ public static class NorwegianDates
 {
     private static readonly TimeZoneInfo oslo = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
 
+    // csharpier-ignore
     /// <summary>The months, which have the same names in Bokmål and Nynorsk.</summary>
     private static readonly string[] months =
         ["januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];

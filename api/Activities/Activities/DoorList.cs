@@ -16,6 +16,7 @@ internal static class DoorList
 {
     private const int AtOnce = 1000;
 
+    // csharpier-ignore
     private static readonly string[] columns = [
         "name", "party", "state", "mode", "organisation", "phone", "email", "note", "externalId", "registration", "food", "overnight", "transport",
         "days",

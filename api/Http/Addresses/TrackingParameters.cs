@@ -9,6 +9,7 @@ namespace NetworkBackend.Api.Http.Addresses;
 /// </summary>
 internal static class TrackingParameters
 {
+    // csharpier-ignore
     /// <summary>The common beginnings of related names.</summary>
     private static readonly string[] beginnings =
     [
@@ -18,6 +19,7 @@ internal static class TrackingParameters
         "li_", "tt_", "hmb_",
     ];
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> names = new[]
     {
         "fbclid", "gclid", "gclsrc", "dclid", "gbraid", "wbraid", "srsltid", "_gl", "msclkid", "twclid", "ttclid", "yclid", "ysclid", "igsh", "igshid",

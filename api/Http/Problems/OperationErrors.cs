@@ -6,6 +6,7 @@ namespace NetworkBackend.Api.Http.Problems;
 /// <summary>The error codes of each operation: those that all operations of its kind share, and its own, from <see cref="Explanations"/>.</summary>
 internal static class OperationErrors
 {
+    // csharpier-ignore
     private static readonly string[] ofEvery =
     [
         "query.invalid", "request.malformed", "auth.invalid", "auth.invalid_key", "auth.invalid_token", "auth.acting_for", "auth.acts_for_nobody",

@@ -12,6 +12,7 @@ namespace NetworkBackend.Selections;
 /// <param name="Parameters">The names of the parameters.</param>
 public sealed record SelectionRules(params ImmutableArray<string> Parameters)
 {
+    // csharpier-ignore
     /// <summary>The parameters that news and the agenda share, in the order of the documentation.</summary>
     public static ImmutableArray<string> AllParameters { get; } =
         ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];

@@ -8,6 +8,7 @@ internal static class Contact
     private const string Norway = "47";
     private const int NorwegianDigits = 8;
 
+    // csharpier-ignore
     /// <summary>Spellings of one sound in names, such as Thor, Kristian or Haakon.</summary>
     private static readonly (string Written, string Sound)[] spellings =
     [

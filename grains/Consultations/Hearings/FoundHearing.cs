@@ -128,6 +128,7 @@ internal static partial class HearingReader
     public static string? ReferenceOf(string html) =>
         Reference().Match(Blanks().Replace(Tag().Replace(html, " "), " ")) is { Success: true } found ? found.Groups[1].Value : null;
 
+    // csharpier-ignore
     private static ImmutableArray<string> Months { get; } = [
         "januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 

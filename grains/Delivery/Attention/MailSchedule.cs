@@ -3,6 +3,7 @@ namespace NetworkBackend.Attention;
 /// <summary>When e-mails are tried again (RFC 5321, section 4.5.4.1).</summary>
 internal static class MailSchedule
 {
+    // csharpier-ignore
     /// <summary>
     /// The waits between the attempts for one message, five days together. The first ones are short, because servers that see a sender for the first time often
     /// refuse for five minutes.

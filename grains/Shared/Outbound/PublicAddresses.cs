@@ -7,6 +7,7 @@ namespace NetworkBackend.Shared.Outbound;
 /// <summary>Distinguishes public IP addresses from those of private and special networks (IANA's special-purpose registries, RFC 6890).</summary>
 internal static class PublicAddresses
 {
+    // csharpier-ignore
     private static readonly ImmutableArray<IPNetwork> inside =
     [
         .. new[]

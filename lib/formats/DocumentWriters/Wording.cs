@@ -8,9 +8,11 @@ namespace NetworkBackend.Shared.Exports;
 /// <summary>The phrases around the texts. Names of months are included, because those of the operating system change between versions.</summary>
 internal sealed partial class Wording(string language)
 {
+    // csharpier-ignore
     private static readonly ImmutableArray<string> norwegianMonths =
         ["januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 
+    // csharpier-ignore
     private static readonly ImmutableArray<string> englishMonths =
         ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"];
 

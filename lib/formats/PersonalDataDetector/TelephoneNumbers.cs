@@ -14,9 +14,11 @@ internal static class TelephoneNumbers
     private const string Reason = "Eight digits written as a Norwegian telephone number.";
 
     private static readonly string[] called = ["tlf", "telefon*", "mobil*", "mob", "ring", "ringe", "ringje", "sms", "nummeret"];
+    // csharpier-ignore
     private static readonly string[] counted =
         ["kr", "kroner", "nok", "mill*", "mrd", "euro", "eur", "usd", "prosent",
             "innbygg*", "person*", "pasient*", "bruker*", "brukar*", "døgn*", "timer", "timar", "menneske*", "tonn", "km", "årsverk*"];
+    // csharpier-ignore
     private static readonly string[] filed =
         ["sak", "saksn*", "arkivsak*", "journaln*", "ref", "referanse*", "doi", "diarie*", "løpen*", "dok",
             "dokumentn*", "prosjektn*", "kid", "faktura*", "artikkel", "id", "nok", "kr"];

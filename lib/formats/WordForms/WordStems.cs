@@ -9,6 +9,7 @@ internal static class WordStems
     private const int ShortestStem = 3;
     private static readonly SearchValues<char> vowels = SearchValues.Create("aeiouyæøåáö");
 
+    // csharpier-ignore
     /// <summary>The endings, longest first, and what replaces them.</summary>
     private static readonly (string Ending, string Stays)[] endings =
     [

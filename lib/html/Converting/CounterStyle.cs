@@ -9,6 +9,7 @@ internal static class CounterStyle
     private const string Greek = "αβγδεζηθικλμνξοπρστυφχψω";
     private const int LargestRoman = 3999;
 
+    // csharpier-ignore
     private static readonly (int Value, string Letters)[] numerals =
     [
         (1000, "m"), (900, "cm"), (500, "d"), (400, "cd"), (100, "c"), (90, "xc"), (50, "l"), (40, "xl"),

@@ -7,6 +7,7 @@ internal static class Links
 {
     private const int MostWrappings = 3;
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> tracking = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "fbclid", "gclid", "gclsrc", "dclid", "gbraid", "wbraid", "msclkid", "yclid", "twclid", "ttclid", "igshid", "igsh", "mibextid", "mkt_tok", "mc_cid",

@@ -15,11 +15,13 @@ internal sealed partial class MarkdownText(Uri? at)
     /// <summary>The maximum number of alternative texts, because each is searched for in the text.</summary>
     private const int MostDescriptions = 100;
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> nothingToRead = FrozenSet.Create(
         StringComparer.Ordinal,
         "applet", "audio", "canvas", "embed", "frame", "frameset", "head", "iframe", "math", "noembed", "noframes", "noscript", "object", "plaintext", "script",
         "select", "style", "svg", "template", "textarea", "title", "video", "xmp", "button", "form", "input", "dialog");
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> blocks = FrozenSet.Create(
         StringComparer.Ordinal,
         "p", "div", "section", "article", "header", "footer", "main", "aside", "nav", "figure", "figcaption", "address", "dl", "dt", "dd", "table", "thead",

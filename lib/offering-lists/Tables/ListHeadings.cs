@@ -66,6 +66,7 @@ internal static partial class ListHeadings
         (ListColumn.Kind, "type kategori slag kind category"),
         (ListColumn.About, "beskrivelse beskriving skildring omtale om info informasjon innhold innhald description about"));
 
+    // csharpier-ignore
     /// <summary>Headings of several words that mean something else than their first word.</summary>
     private static readonly Dictionary<string, ListColumn> phrases = new(StringComparer.Ordinal)
     {

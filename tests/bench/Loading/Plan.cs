@@ -23,6 +23,7 @@ internal sealed class Plan(Size size)
     private const int Region = 10;
     private const int MembersOfRegion = 100;
 
+    // csharpier-ignore
     private static readonly string[] places = [
         "Alta", "Bodø", "Drammen", "Egersund", "Florø", "Gjøvik", "Halden", "Kongsberg", "Lillehammer", "Molde", "Narvik", "Odda", "Røros", "Skien", "Tromsø",
         "Voss"];

@@ -25,6 +25,7 @@ public sealed class ListingALargeNetwork
     private static readonly string[] selections =
         ["", "?centre=c1", "?owner=c1", "?tag=t1", "?tag=none", "?topic=hope&region=r1", "?q=kaffe", "?state=draft", "?to=2020-01-01"];
 
+    // csharpier-ignore
     private static readonly string[] files =
     [
         "/v1/feeds/all", "/v1/feeds/joint", "/v1/feeds/centres/c1", "/feeds/all.rss", "/feeds/all.atom", "/feeds/topics/hope.json",

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Running;
 /// <summary>Begins with what takes longest, so that at the end nothing long is left to run alone.</summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {
+    // csharpier-ignore
     /// <summary>Names of collections, and parts of the names of classes.</summary>
     private static readonly string[] inOrder =
     [

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>What takes a browser with scripts. The journeys themselves pass without.</summary>
 public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<SiteInABrowser>
 {
+    // csharpier-ignore
     private static readonly string[] pages =
     [
         "", "/saker", "/saker/ny", "/aktiviteter", "/aktiviteter/ny", "/tilbud/ny", "/svar", "/svar/ny", "/kolleger", "/senteret", "/kilder", "/programmer",

@@ -6,6 +6,7 @@ namespace NetworkBackend.Tests.Moves;
 /// <summary>What a server answers to the operator, page by page.</summary>
 internal static class Answers
 {
+    // csharpier-ignore
     private static readonly string[] lists =
     [
         "/v1/centres", "/v1/members", "/v1/networks", "/v1/topics", "/v1/updates?limit=50", "/v1/feeds/all?limit=50", "/v1/feeds/joint",

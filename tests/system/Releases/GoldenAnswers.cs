@@ -20,6 +20,7 @@ internal static partial class GoldenAnswers
     // them, or the type of an event), and where a page for people is. Its earlier address has the same page.
     private static readonly string[] changing = ["silentDays", "daysLeft", "lastUsed", "traceId", "detail", "sentence", "page"];
 
+    // csharpier-ignore
     private static readonly string[] begin =
     [
         "/v1/topics", "/v1/wall", "/v1/wall?lang=nn", "/v1/centres?limit=10", "/v1/members?limit=10", "/v1/networks", "/v1/feeds?limit=100",

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Gateway;
 
 public class MakingSafeHtml
 {
+    // csharpier-ignore
     /// <summary>Ways in which pages were made to run what they only should have shown.</summary>
     private static readonly string[] hostile =
     [
@@ -38,6 +39,7 @@ public class MakingSafeHtml
 
     public static TheoryData<string> Hostile => [.. hostile];
 
+    // csharpier-ignore
     private static readonly string[] elements =
     [
         "a", "b", "blockquote", "br", "code", "dd", "del", "dl", "dt", "em", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "i", "ins", "li", "mark", "ol", "p",

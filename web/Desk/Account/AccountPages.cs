@@ -27,6 +27,7 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
 
     public static DeskMenuEntry Menu { get; } = new(11, "/meg", at => at.Words.Me) { Help = words => words.HelpWithAccount, IsMore = true, IsFor = _ => true };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("accountPage", "GET", "/desk/{organisation}/meg", Role.Reader, Show),

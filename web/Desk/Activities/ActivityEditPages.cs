@@ -45,6 +45,7 @@ internal sealed class ActivityEditPages(
         "apne", "bekreft",
     ];
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("newActivityPage", "GET", "/desk/{organisation}/aktiviteter/ny", Role.Editor, ShowNew),

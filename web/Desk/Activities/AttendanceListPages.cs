@@ -95,6 +95,7 @@ public sealed record AttendanceListModel(
 /// <summary>The attendance list: records who attends, and adds participants who did not register.</summary>
 internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("doorPage", "GET", "/desk/{organisation}/aktiviteter/{id}/folk", Role.Editor, Show) { NeedsRecentSignIn = true },

@@ -11,10 +11,12 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>The list for the door as a spreadsheet that Excel opens with Norwegian settings.</summary>
 internal static class AttendanceSheet
 {
+    // csharpier-ignore
     private static readonly string[] headings =
         ["Navn", "Antall", "Påmelding", "Deltar", "Organisasjon", "Telefon", "E-post", "Merknad", "Ekstern id", "Påmeldingens id",
             "Mat", "Overnatting", "Transport"];
 
+    // csharpier-ignore
     private static readonly string[] englishHeadings =
         ["Name", "People", "Sign-up", "Attends", "Organisation", "Phone", "E-mail", "Note", "External id", "Sign-up id",
             "Food", "Overnight stay", "Transport"];

@@ -27,6 +27,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
 {
     private const string Minutes = "tekst";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("minutesPage", "GET", "/desk/{organisation}/aktiviteter/{id}/referat", Role.Reader, Show),

@@ -36,6 +36,7 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
 
     public static DeskMenuEntry Menu { get; } = new(6, $"/{Path}", at => at.Words.Centre) { Help = it => [.. it.HelpWithProfile, .. it.HelpWithHours] };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("profilePage", "GET", "/desk/{organisation}/senteret", Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),

@@ -62,6 +62,7 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
 /// <summary>Names what closing a centre affects, and lets staff say what goes on all the same.</summary>
 internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("closingPage", "GET", "/desk/{organisation}/apningstider/stengt/{from}/{until}", Role.Reader, renderer.Shows<ClosingPage, ShownClosing>(Read)),

@@ -37,6 +37,7 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         Help = words => words.HelpWithColleagues, IsMore = true, IsFor = _ => true,
     };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("colleaguesPage", "GET", "/desk/{organisation}/kolleger", Role.Reader, List),

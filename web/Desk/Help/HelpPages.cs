@@ -8,6 +8,7 @@ namespace NetworkBackend.Web.Desk.Help;
 /// <summary>The manual for staff: a part for each entry of the menu that they see.</summary>
 internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", "/desk/{organisation}/hjelp", Role.Reader, (it, _) => renderer.Desk<HelpPage>(it.At))];
 
     /// <summary>The address of the part about a page.</summary>

@@ -10,6 +10,7 @@ namespace NetworkBackend.Web.Desk.Materials;
 /// <summary>The files that an organisation's staff may see, also those that are not public.</summary>
 internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [new("deskFile", "GET", "/desk/{organisation}/filer/{id}/{navn}", Role.Reader, Show)];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)

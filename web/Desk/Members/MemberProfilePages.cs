@@ -27,6 +27,7 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         IsFor = at => at.MayLead && at.IsMember,
     };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("memberProfilePage", "GET", Path, Role.Leader, renderer.Shows<MemberProfilePage, MemberProfileModel>(Load)),

@@ -15,6 +15,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
 {
     private const string Path = "/desk/{organisation}/aktiviteter/{id}/vare";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("partnerListPage", "GET", Path, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load)) { NeedsRecentSignIn = true },

@@ -32,6 +32,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>How long after a date the page asks how many came.</summary>
     private const int DaysCounted = 28;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("newOfferingPage", "GET", "/desk/{organisation}/tilbud/ny", Role.Editor, Show),

@@ -31,6 +31,7 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     /// <summary>The rows for help in each entry.</summary>
     public const int Targets = 4;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("helpWordsPage", "GET", "/desk/{organisation}/hjelpeord", Role.Reader, renderer.Shows<HelpWordsPage, HelpWordsModel>(Load)),

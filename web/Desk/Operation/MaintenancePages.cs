@@ -8,6 +8,7 @@ namespace NetworkBackend.Web.Desk.Operation;
 /// <summary>What operators say about the clock and the backups.</summary>
 internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("confirmClock", "POST", "/drift/klokke", Role.Operator, ConfirmClock),

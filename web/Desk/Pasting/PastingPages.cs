@@ -12,6 +12,7 @@ internal sealed class PastingPages : IDeskSection
 {
     private const int Longest = 2_000_000;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
         [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
 

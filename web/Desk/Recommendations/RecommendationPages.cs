@@ -29,6 +29,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     /// <summary>How the names of the fields begin whose texts everybody can read.</summary>
     private static readonly ImmutableArray<string> texts = ["tekst-", "tjeneste-", "ord-", "sett-"];
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("recommendationsPage", "GET", "/desk/{organisation}/saker/{id}/anbefalinger", Role.Reader, Show),

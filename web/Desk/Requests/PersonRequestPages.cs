@@ -25,6 +25,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         Help = words => words.HelpWithRequests, IsMore = true, IsFor = at => at.MayLead,
     };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Leader), .. At("Everywhere", "/drift", Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>

@@ -11,6 +11,7 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>Erases a part of a joint text.</summary>
 internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new(

@@ -62,6 +62,7 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         IsFor = _ => true,
     };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hearingsPage", "GET", "/desk/{organisation}/svar", Role.Reader, List),

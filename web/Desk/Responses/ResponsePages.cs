@@ -19,6 +19,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
 {
     private const int AtOnce = 100;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("responsePage", "GET", "/desk/{organisation}/svar/{id}", Role.Reader, Show),

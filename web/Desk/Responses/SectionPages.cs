@@ -66,6 +66,7 @@ internal sealed class SectionPages(
 
     private const int Most = 200;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("sectionPage", "GET", "/desk/{organisation}/svar/{id}/del/{del}", Role.Reader, renderer.Shows<SectionPage, SectionModel>(Find)),

@@ -27,6 +27,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
 
     private const string Path = "/desk/{organisation}/innlogging";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signInAddressPage", "GET", Path, Role.Reader, Show) { NeedsRecentSignIn = true },

@@ -19,6 +19,7 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
 {
     public const string Path = $"{DeskLinks.SignIn}/epost";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("requestSignInLink", "POST", Path, Role.None, SendToTyped) { KeepsNothing = true, CountsAsSignUp = _ => true },

@@ -19,6 +19,7 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
 {
     private const string Ended = "ugyldig", Sent = "sendt", Left = "stengt";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("lostLinkPage", "GET", "/pamelding/{id}/mistet-lenken", Role.None, Show),

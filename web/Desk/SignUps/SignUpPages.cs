@@ -55,6 +55,7 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>The button that ends the link on a borrowed machine.</summary>
     public const string LeaveButton = "forlat";
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signUpPage", "GET", "/pamelding/{id}", Role.None, Show),

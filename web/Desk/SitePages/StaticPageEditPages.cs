@@ -31,6 +31,7 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
 
     public static DeskMenuEntry Menu { get; } = new(9, "/sider", at => at.Words.PagesOfTheSite) { Help = words => words.HelpWithPages, IsMore = true };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("sitePagesPage", "GET", "/desk/{organisation}/sider", Role.Reader, List),

@@ -24,6 +24,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>The version of a text that was sent with its form. Whatever is typed into the page afterwards has a higher one.</summary>
     private const long AsSent = 1;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Reader), .. At("Everywhere", "/drift", Role.Operator)];
 
     private DeskPage[] At(string where, string home, Role least) =>

@@ -44,6 +44,7 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
 
     public static DeskMenuEntry MenuOfMembers { get; } = Menu with { Help = it => it.HelpWithNews, IsFor = at => at.IsMember };
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("itemsPage", "GET", "/desk/{organisation}/saker", Role.Reader, List),

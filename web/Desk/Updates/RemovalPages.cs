@@ -18,6 +18,7 @@ public sealed record RemovedItemModel(UpdateView Update, DateTimeOffset? ErasedA
 /// <summary>Withdraws updates, deletes drafts, and brings both back.</summary>
 internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("removalPage", "GET", "/desk/{organisation}/saker/{id}/fjern", Role.Editor,

@@ -39,6 +39,7 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
     private const string Route = "/desk/{organisation}/versjoner/{slag}/{id}/{del}";
     private const int AtOnce = 50;
 
+    // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("versionsPage", "GET", Route, Role.Editor, With(Find, List)),

@@ -34,6 +34,7 @@ internal static partial class DuplicateRules
     /// <summary>The number of letters and digits from which a text can be compared without its title.</summary>
     private const int LongEnough = 60;
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> small = FrozenSet.Create(
         StringComparer.Ordinal,
         "og", "i", "på", "til", "en", "et", "ei", "ein", "eit", "å", "er", "for", "av", "fra", "frå", "med", "om", "vi", "du", "de", "dere", "dykk", "det",

@@ -17,6 +17,7 @@ internal static class TextSimilarity
     /// <summary>Fewer common words can be an accident.</summary>
     private const int FewestInCommon = 3;
 
+    // csharpier-ignore
     /// <summary>Days and months. Texts that name different ones are different.</summary>
     private static readonly FrozenSet<string> times = FrozenSet.Create(
         StringComparer.Ordinal,
@@ -25,6 +26,7 @@ internal static class TextSimilarity
         "januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember",
         "january", "february", "march", "may", "june", "july", "october", "december");
 
+    // csharpier-ignore
     /// <summary>Words that are too common in this field, or in general, to mean anything.</summary>
     private static readonly FrozenSet<string> everywhere = FrozenSet.Create(
         StringComparer.Ordinal,

@@ -10,6 +10,7 @@ internal static class HealthTopics
 {
     private const int LongestPhrase = 3;
 
+    // csharpier-ignore
     /// <summary>Endings of words for work with an illness, such as <c>angstmestring</c> and <c>rusomsorg</c>.</summary>
     private static readonly string[] work =
     [
@@ -20,15 +21,18 @@ internal static class HealthTopics
 
     private static readonly FrozenSet<string> about = Set("om", "mot", "for", "rundt", "kring");
 
+    // csharpier-ignore
     /// <summary>Words that make a topic somebody's own.</summary>
     private static readonly FrozenSet<string> own = Set(
         "sin", "sitt", "si", "sine", "egen", "eget", "egne", "eigen", "eige", "eigne", "hans", "hennes", "hennar", "selv", "sjølv", "egenerfaring",
         "eigenerfaring");
 
+    // csharpier-ignore
     /// <summary>Verbs that tell what somebody has, is or went through.</summary>
     private static readonly FrozenSet<string> states = Set(
         "har", "hadde", "hatt", "fikk", "fekk", "får", "fått", "ble", "blei", "vart", "blitt", "blir", "vorte", "er", "var", "vært", "vore");
 
+    // csharpier-ignore
     private static readonly FrozenSet<string> many = Set(
         "mennesker", "menneske", "personer", "personar", "folk", "alle", "andre", "mange", "ungdom", "ungdommer", "barn", "voksne", "vaksne", "kvinner", "menn",
         "de", "dem", "dei", "dere", "dykk", "deg", "pårørende", "pårørande", "brukere", "brukarar");

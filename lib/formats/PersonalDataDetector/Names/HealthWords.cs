@@ -6,6 +6,7 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 internal static class HealthWords
 {
     // Words about somebody's own health: an illness, an admission, a medication.
+    // csharpier-ignore
     private static readonly SearchValues<string> own = SearchValues.Create(
     [
         "innlagt", "innlagd", "innleggels", "innlegging", "utskreve", "utskrive", "tvangsinn", "tvangsmedis", "tvangsbehandl", "medisinert", "beltelagt",
@@ -22,6 +23,7 @@ internal static class HealthWords
         ["tvang", "behandl", "medisin", "psykisk", "psykiatri", "helsehjelp", "isoler", "isolasjon", "skjerm", "terapi", "vedtak"],
         StringComparison.OrdinalIgnoreCase);
 
+    // csharpier-ignore
     private static readonly HashSet<string> whole = new(StringComparer.OrdinalIgnoreCase)
     {
         "syk", "syke", "sykt", "sjuk", "sjuke", "sjukt", "rus", "rusen", "rusa", "rusar", "ruser", "LAR", "hiv", "ME", "PTSD", "OCD", "KOLS", "MS", "frisk",

@@ -54,6 +54,7 @@ internal static class NameWords
         Wiik Wold Ødegaard Ødegård Aasen Ås Åsen
         """);
 
+    // csharpier-ignore
     /// <summary>Endings of surnames derived from a father's or a farm's name.</summary>
     public static IReadOnlyList<string> SurnameEndings { get; } =
         ["sen", "sson", "dottir", "datter", "stad", "rud", "seth", "bakk", "bakken", "haugen", "moen", "lien", "gård", "gaard", "ødegård", "eng", "vold",
@@ -93,6 +94,7 @@ internal static class NameWords
             """),
     ], StringComparer.OrdinalIgnoreCase);
 
+    // csharpier-ignore
     private static readonly string[] institutionEndings =
     [
         "senter", "senteret", "sentra", "sentrene", "forening", "foreningen", "foreininga", "forbund", "forbundet", "direktoratet", "departementet",

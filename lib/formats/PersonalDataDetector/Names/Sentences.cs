@@ -6,6 +6,7 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 internal static class Sentences
 {
     private static readonly SearchValues<char> beginnings = SearchValues.Create("#-*|>•");
+    // csharpier-ignore
     private static readonly HashSet<string> shortened =
         new(StringComparer.OrdinalIgnoreCase) { "dr", "prof", "st", "jf", "nr", "kap", "bl", "ca", "pkt", "f", "a", "d", "mfl", "tlf", "fru", "hr" };
 

@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Gateway.Fuzzing;
 /// <summary>What makes a right request another one.</summary>
 internal static class Mutations
 {
+    // csharpier-ignore
     /// <summary>Values as they stand in JSON; none of them need be any.</summary>
     private static readonly ImmutableArray<string> values =
     [
@@ -29,6 +30,7 @@ internal static class Mutations
         "\"_\"", "1,\"id\":1", "null,\"id\":null",
     ];
 
+    // csharpier-ignore
     private static readonly ImmutableArray<string> texts =
     [
         "", " ", "*", "%", "%00", "%2e%2e", "..%2f", "%ff%fe", "%C0%AF", "%ED%A0%80", "%u0041", "+", "0", "-1", "1", "101", "99999999999999999999", "1e3",
@@ -38,6 +40,7 @@ internal static class Mutations
         "\"a\" -b* ^c:", "a\tb", "&amp;", ";", "~", "$ne", "()", "\\", "\\'", "%5C", "%25", "%2525", "é́́́", "nb", "nn", "xx",
     ];
 
+    // csharpier-ignore
     private static readonly ImmutableArray<(string Name, string[] Values)> fields =
     [
         ("Accept", ["*/*;q=0", "text/html", "application/xml", "application/json;q=2", ";;;", ",", "image/*, */*;q=0.1", "application/json; charset=utf-16"]),
@@ -76,6 +79,7 @@ internal static class Mutations
         ("Host", ["localhost", "example.org:99", "[::1]"]),
     ];
 
+    // csharpier-ignore
     private static readonly string[] methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "QUERY", "PROPFIND", "get", "X"];
 
     private static readonly JsonSerializerOptions asIs = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, MaxDepth = 1000 };

@@ -23,6 +23,7 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
 {
     private static readonly bool isLong = Environment.GetEnvironmentVariable("NETWORK_TEST_LONG") == "1";
 
+    // csharpier-ignore
     /// <summary>What there is at least one of in the end.</summary>
     private static readonly Regex[] kinds =
     [

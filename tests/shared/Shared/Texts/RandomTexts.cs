@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Texts;
 /// <summary>Texts as people write them, and as their editors make them, at random but from a seed.</summary>
 internal sealed class RandomTexts(int seed)
 {
+    // csharpier-ignore
     private static readonly string[] words =
     [
         "sentrene", "høringssvar", "bør", "ikke", "året", "Å", "æra", "være", "pårørende", "brukarstyrt", "2026", "e\u0301n", "A\u030apen", "fe\u0301lles",
@@ -12,6 +13,7 @@ internal sealed class RandomTexts(int seed)
         "👩‍👩‍👧‍👦", "🇳🇴", "🙂", "𝔸", "tvang", "kommunen", "§", "3-9", "«sitat»", "(jf.", "NOU)", "**viktig**", "og", "og", "i", "på", "vi", "mener",
     ];
 
+    // csharpier-ignore
     private static readonly string[] between = [
         " ", " ", " ", " ", " ", " ", ", ", ". ", "  ", "\u00a0", "\t", "\n", "  \n", " \n", "\n\n", "\n- ", "\n1. ", "\r\n", "\r\n\r\n", "\r"];
 

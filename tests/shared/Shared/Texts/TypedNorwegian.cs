@@ -5,13 +5,16 @@ namespace NetworkBackend.Tests.Texts;
 /// <param name="Says">What its readers are to be told.</param>
 internal sealed record TypedNorwegian(string Typed, string Says)
 {
+    // csharpier-ignore
     private static readonly string[] months =
         ["januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember", "jan.", "sept.", "Mars", "MAI"];
 
+    // csharpier-ignore
     private static readonly string[] words =
         ["kafé", "felles tur", "årsmøte", "åpen dag på Skansen", "likepersoner", "øvre dørstokk", "brukerråd", "stengt", "møte med kommunen", "ny_side_her",
             "#recovery", "Blå Kors", "student*er", "og", "er det", "selvhjelp"];
 
+    // csharpier-ignore
     private static readonly string[] bullets = ["- ", "* ", "•\t", "• ", "•\u00A0", "-\u00A0", "-\t", "·\t", "\uF0B7\t", "  - ", "    - ", "\t• ", "–\t"];
 
     /// <summary>One by chance: lines, lists, letters and quotations, apart or not.</summary>

@@ -5,6 +5,7 @@ namespace NetworkBackend.Tests.Evidence;
 
 public class WritingACsvFile
 {
+    // csharpier-ignore
     /// <summary>What a name may be, and what stands in the file for it.</summary>
     private static readonly (string Name, string Cell)[] names =
     [

@@ -10,6 +10,7 @@ namespace NetworkBackend.Tests.Faults.Kills;
 /// </summary>
 public partial class DyingAtANamedPlace
 {
+    // csharpier-ignore
     private static readonly string[] others = [
         "before-tell", "after-tell", "backup-", "restore-", "move-", "before-import", "before-poll-recorded", "before-subscription-recorded",
         "before-delivery-recorded", "before-webhook-recorded", "before-mail-recorded", "picture-encrypted", "rebuild-"];

@@ -66,6 +66,7 @@ public class FindingNumbers(ITestOutputHelper output)
         "mailto:ola@example.org", "<ola@example.org>", "**ola@example.org**", "O'Hara@example.org",
     ];
 
+    // csharpier-ignore
     public static IEnumerable<string> Others =>
     [
         .. IdentityNumbers.Where(it => it.All(char.IsAsciiDigit)).SelectMany(it => new[] { MadeUp.Slip(it, 9), MadeUp.Slip(it, 10), MadeUp.Slip(it, 7) })

@@ -7,6 +7,7 @@ namespace NetworkBackend.Tests.Exports;
 /// <summary>What every page must be: HTML without an error, safe, and for everybody (WCAG 2.2, what can be seen from the page alone).</summary>
 internal static class PageRules
 {
+    // csharpier-ignore
     private static readonly HashSet<string> elements =
     [
         "html", "head", "meta", "title", "style", "body", "header", "nav", "main", "div", "dl", "dt", "dd", "caption", "a", "blockquote", "br", "code", "del",
@@ -14,6 +15,7 @@ internal static class PageRules
         "hr", "ins", "li", "mark", "ol", "p", "pre", "strong", "sub", "sup", "table", "tbody", "td", "th", "thead", "tr", "ul",
     ];
 
+    // csharpier-ignore
     private static readonly HashSet<string> attributes =
         ["html lang", "meta charset", "meta name", "meta content", "nav aria-labelledby", "a href", "ol start", "th scope", "h2 id", "h3 id", "h4 id", "h5 id",
             "h6 id"];

@@ -3,6 +3,7 @@ namespace NetworkBackend.Tests.Exports;
 /// <summary>Markdown by chance: pieces that mean something, cut and joined, more or less nested.</summary>
 internal static class RandomMarkdown
 {
+    // csharpier-ignore
     private static readonly string[] pieces =
     [
         "ord", "på norsk", "æøå", " ", " ", "\n", "\n", "\n\n", "\n\n", "*", "**", "_", "__", "`", "``", "```\n", "~~~\n", "~", "~~", "^", "++", "==", "=", "+",

@@ -8,6 +8,7 @@ public class MergingAnAmendment
     private static readonly string[] verbs = ["støtter", "støtter ikke", "avviser"];
     private static readonly string[] endings = ["nå.", "senere!", "i 2027.", "for alle?"];
 
+    // csharpier-ignore
     /// <summary>Each looks like the end of a sentence.</summary>
     private static readonly string[] middles =
     [

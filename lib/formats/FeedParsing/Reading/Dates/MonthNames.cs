@@ -6,6 +6,7 @@ namespace NetworkBackend.Sources.Reading.Dates;
 /// <summary>The names of months in Norwegian, English and Northern Sámi, also abbreviated to three or more letters.</summary>
 internal static class MonthNames
 {
+    // csharpier-ignore
     private static readonly ImmutableArray<string[]> names =
     [
         ["januar", "january", "ođđajagemánnu"], ["februar", "february", "guovvamánnu"], ["mars", "march", "njukčamánnu"], ["april", "cuoŋománnu"],

@@ -6,6 +6,7 @@ namespace NetworkBackend.Sources.Reading.Dates;
 /// <summary>Time zones by the names in dates (RFC 822, 5.1, with the corrections of RFC 2822, 4.3), and common European ones.</summary>
 internal static class Zones
 {
+    // csharpier-ignore
     private static readonly FrozenDictionary<string, double> hours = new Dictionary<string, double>(StringComparer.OrdinalIgnoreCase)
     {
         ["UT"] = 0, ["UTC"] = 0, ["GMT"] = 0, ["Z"] = 0, ["WET"] = 0,

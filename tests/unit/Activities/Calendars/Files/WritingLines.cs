@@ -9,6 +9,7 @@ public class WritingLines
 {
     private const int MostOctets = 75;
 
+    // csharpier-ignore
     private static readonly string[] pieces =
     [
         "a", "b", "n", "N", " ", "  ", "\\", "\\n", ",", ";", ":", "\"", "\r\n", "\n", "\r", "\t", "\0", "\u0007", "\u007F", "\u0085", "\u2028", "å", "ŋ",
